@@ -6,7 +6,7 @@
 
   <groupId>dev.regente</groupId>
   <artifactId>regente</artifactId>
-  <version>0.3.0-SNAPSHOT</version>
+  <version>0.4.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Regente</name>
   <description>Leader election, its simulator, and servers that embed it</description>
@@ -33,13 +33,14 @@
 
   <modules>
     <module>release/bom</module>
+    <module>testing/support</module>
     <module>election-lib</module>
     <module>addons/micrometer</module>
     <module>addons/picocli</module>
     <module>addons/testing</module>
     <module>addons/spring-boot</module>
     <module>simulator/core</module>
-    <module>addons/page-testing</module>
+    <module>testing/pages</module>
     <module>simulator/tools</module>
     <module>simulator/playground</module>
     <module>addons/test-kit</module>
@@ -66,8 +67,9 @@
     <compiler.checks.idle>-Xep:ForOverride:OFF -Xep:Immutable:OFF -Xep:CompileTimeConstant:OFF -Xep:RestrictedApi:OFF -Xep:InlineMeInliner:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:JodaToSelf:OFF -Xep:JodaDateTimeConstants:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF -Xep:ParameterName:OFF -Xep:DirectInvocationOnMock:OFF -Xep:IncompatibleArgumentType:OFF -Xep:FutureTransformAsync:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:LiteProtoToString:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:FloggerArgumentToString:OFF -Xep:JodaPlusMinusLong:OFF -Xep:CheckNotNullMultipleTimes:OFF</compiler.checks.idle>
     <!-- true: searches and sweeps of minutes or hours take part in the tests. -->
     <regente.long>false</regente.long>
-    <!-- Tests that need what a fresh machine has not; the profile "browser" runs them too. -->
-    <regente.tests.without>browser</regente.tests.without>
+    <!-- What only the profile "thorough" runs: tests with these tags, and the classes named *IT. -->
+    <regente.tests.without>slow,browser</regente.tests.without>
+    <regente.classes.without>**/*IT.java</regente.classes.without>
     <!-- How many processes share the test classes of a module: more where most of the time goes into waiting for sockets and processes. -->
     <regente.forks>2</regente.forks>
     <!-- The long test classes of a module come first, so that no process is left alone with one at the end. -->
@@ -93,6 +95,7 @@
     <errorprone.version>2.42.0</errorprone.version>
     <jackson.version>2.21.10</jackson.version>
     <hikari.version>7.0.2</hikari.version>
+    <jazzer.version>0.30.0</jazzer.version>
     <jetty.version>12.1.16</jetty.version>
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -366,6 +369,18 @@
         <scope>test</scope>
       </dependency>
       <dependency>
+        <groupId>dev.regente</groupId>
+        <artifactId>test-support</artifactId>
+        <version>${project.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>com.code-intelligence</groupId>
+        <artifactId>jazzer-junit</artifactId>
+        <version>${jazzer.version}</version>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-statistics-distribution</artifactId>
         <version>${commons-statistics.version}</version>
@@ -529,6 +544,10 @@
             <include>**/*Properties.java</include>
             <include>**/*IT.java</include>
           </includes>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>${regente.classes.without}</exclude>
+          </excludes>
         </configuration>
       </plugin>
       <plugin>
@@ -597,11 +616,6 @@
           <name>!regente.lean</name>
         </property>
       </activation>
-      <modules>
-        <!-- projects with a parent of their own, which the launcher's build would have to fetch -->
-        <module>examples/spring-boot</module>
-        <module>examples/spring-boot/boot3</module>
-      </modules>
       <dependencies>
         <dependency>
           <groupId>org.junit.jupiter</groupId>
@@ -637,11 +651,22 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn -Pbrowser verify: also the tests that look at pages in Chromium (chromium and chromedriver on the PATH) -->
+    <!-- mvn verify -Pthorough: all tests. Also with -Dtest, so that a test that is named runs whatever its tags. -->
     <profile>
-      <id>browser</id>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <modules>
+        <!-- projects with a parent of their own, whose tests start whole applications -->
+        <module>examples/spring-boot</module>
+        <module>examples/spring-boot/boot3</module>
+      </modules>
       <properties>
         <regente.tests.without>nothing</regente.tests.without>
+        <regente.classes.without>nothing</regente.classes.without>
       </properties>
     </profile>
     <!-- mvn -Prelease package: also jars of sources and of Javadoc -->

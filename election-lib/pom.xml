@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.regente</groupId>
     <artifactId>regente</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>election-lib</artifactId>
@@ -34,21 +34,6 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
-        <configuration>
-          <parameter>
-            <includeExclusively>true</includeExclusively>
-            <includes>
-              <!-- the exported packages, and what a kernel of one's own makes known in a simulation -->
-              <include>dev.regente.election</include>
-              <include>dev.regente.election.fencing</include>
-              <include>dev.regente.election.kernel</include>
-              <include>dev.regente.election.observe</include>
-              <include>dev.regente.election.schedule</include>
-              <include>dev.regente.election.tls</include>
-              <include>dev.regente.election.protocol.ElectionNotice</include>
-            </includes>
-          </parameter>
-        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

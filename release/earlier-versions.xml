@@ -1,21 +1,22 @@
 <!--
-  Projects name Regente's libraries with the version 0.1.0-SNAPSHOT, which 0.1.0 and 0.2.0 installed. So that they still build, and get
-  this version, "mvn install" and the repository in an archive lead from those names to the present ones.
+  Projects name Regente's libraries with the version that a release installed: 0.1.0-SNAPSHOT (0.1.0 and 0.2.0) or 0.3.0-SNAPSHOT. So that
+  they still build, and get this version, "mvn install" and the repository in an archive lead from those names to the present ones.
 -->
 <project>
   <property name="repository" location="${settings.localRepository}"/>
-  <macrodef name="lead">
+  <macrodef name="relocate">
     <attribute name="from"/>
+    <attribute name="version"/>
     <sequential>
       <local name="directory"/>
-      <property name="directory" value="${repository}/dev/regente/@{from}/0.1.0-SNAPSHOT"/>
+      <property name="directory" value="${repository}/dev/regente/@{from}/@{version}"/>
       <!-- an entry in it may say that the file is from elsewhere -->
       <delete file="${directory}/_remote.repositories"/>
-      <echo file="${directory}/@{from}-0.1.0-SNAPSHOT.pom"><![CDATA[<project xmlns="http://maven.apache.org/POM/4.0.0">
+      <echo file="${directory}/@{from}-@{version}.pom"><![CDATA[<project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.regente</groupId>
   <artifactId>@{from}</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>@{version}</version>
   <packaging>pom</packaging>
   <distributionManagement>
     <relocation><version>${project.version}</version></relocation>
@@ -29,6 +30,13 @@
   </dependency></dependencies></dependencyManagement>
 </project>
 ]]></echo>
+    </sequential>
+  </macrodef>
+  <macrodef name="lead">
+    <attribute name="from"/>
+    <sequential>
+      <relocate from="@{from}" version="0.1.0-SNAPSHOT"/>
+      <relocate from="@{from}" version="0.3.0-SNAPSHOT"/>
     </sequential>
   </macrodef>
   <lead from="regente-bom"/>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.regente</groupId>
     <artifactId>regente</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -37,21 +37,6 @@
               <path>${maven.multiModuleProjectDirectory}/release/baseline/simulator.jar</path>
             </file>
           </oldVersion>
-          <parameter>
-            <!-- Simulation inherited these from a class that programs could not name, and has them itself now -->
-            <overrideCompatibilityChangeParameters combine.children="append">
-              <overrideCompatibilityChangeParameter>
-                <compatibilityChange>SUPERCLASS_REMOVED</compatibilityChange>
-                <binaryCompatible>true</binaryCompatible>
-                <sourceCompatible>true</sourceCompatible>
-              </overrideCompatibilityChangeParameter>
-              <overrideCompatibilityChangeParameter>
-                <compatibilityChange>METHOD_RETURN_TYPE_GENERICS_CHANGED</compatibilityChange>
-                <binaryCompatible>true</binaryCompatible>
-                <sourceCompatible>true</sourceCompatible>
-              </overrideCompatibilityChangeParameter>
-            </overrideCompatibilityChangeParameters>
-          </parameter>
         </configuration>
       </plugin>
       <plugin>
@@ -67,4 +52,43 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- see the parent -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!regente.lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-databind</artifactId>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- the tests of the tools replay and shrink the same toy systems and mutants -->
+                <id>fixtures</id>
+                <goals>
+                  <goal>test-jar</goal>
+                </goals>
+                <configuration>
+                  <skip>false</skip>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

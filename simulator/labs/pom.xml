@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.regente</groupId>
     <artifactId>regente</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -114,4 +114,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- see the parent -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!regente.lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.regente</groupId>
     <artifactId>regente</artifactId>
-    <version>0.3.0-SNAPSHOT</version>
+    <version>0.4.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
@@ -82,6 +82,13 @@
         <dependency>
           <groupId>dev.regente</groupId>
           <artifactId>page-testing</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>simulator-core</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
         </dependency>
       </dependencies>
     </profile>

@@ -121,7 +121,8 @@ class DocsTest {
     private static List<Path> pages() throws IOException {
         try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
             return files.filter(path -> path.toString().endsWith(".md"))
-                    .filter(path -> !Checkout.ROOT.relativize(path).toString().matches(".*\\b(target|resources)\\b.*"))
+                    .filter(path ->
+                            !Checkout.ROOT.relativize(path).toString().matches(".*\\b(target|resources|linters)\\b.*"))
                     .sorted()
                     .toList();
         }

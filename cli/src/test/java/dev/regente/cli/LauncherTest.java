@@ -2,6 +2,7 @@ package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.support.Programs;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -14,9 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -162,13 +163,9 @@ class LauncherTest {
                 .endsWith("\n-cp\n" + archive.toRealPath() + "/lib/cli-1.jar\ndev.regente.cli.Main\nsim\n");
     }
 
-    static boolean canRunBatchFiles() {
-        return OS.WINDOWS.isCurrentOs() || LedProcess.find("wine").isPresent();
-    }
-
     /** Without Windows, Wine runs the launcher. */
     @Test
-    @EnabledIf("canRunBatchFiles")
+    @Tag("slow")
     void windowsLauncherWorksInAnyFolder() throws Exception {
         Path archive = dir.resolve("Eu & Ela (1)!/regente 1");
         Path bin = Files.createDirectories(archive.resolve("bin"));
@@ -182,7 +179,8 @@ class LauncherTest {
         String home = (OS.WINDOWS.isCurrentOs() ? "" : "Z:") + jdk.toString().replace('/', '\\');
         List<String> command = new ArrayList<>(List.of("cmd", "/c", "regente.cmd", "sim", "run", "x y!"));
         if (!OS.WINDOWS.isCurrentOs()) {
-            command.add(0, "wine");
+            command.add(
+                    0, Programs.require("wine", "apt-get install wine wine64").toString());
         }
         ProcessBuilder builder = new ProcessBuilder(command).directory(bin.toFile());
         builder.environment()

@@ -60,7 +60,8 @@ class PublicApiTest {
             Files.write(GOLDEN, lines);
         }
         assertThat(Files.readAllLines(GOLDEN))
-                .as("docs/api.txt; if the change is meant: mvn -pl election-lib test -Dtest=PublicApiTest"
+                .as("docs/api.txt; if the change is meant: mvn -pl election-lib -am test -Dtest=PublicApiTest"
+                        + " -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dregente.api.rewrite=true")
                 .isEqualTo(lines);
     }

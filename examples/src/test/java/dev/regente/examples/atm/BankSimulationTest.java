@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * coordinators that are paused, killed and isolated between their check of the lead and their write. With the guard,
  * the total never changes; without it, the search finds a run in which it does.
  */
+@Tag("slow")
 class BankSimulationTest {
     private static final int ACCOUNTS = 10;
     private static final long EACH = 1000;

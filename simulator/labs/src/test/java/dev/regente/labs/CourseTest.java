@@ -13,6 +13,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Right solutions get all points, and each broken rule of a lab's page costs points, whatever the seeds. The wrong and
  * right solutions are listed in {@code variants.txt} of each lab. {@code -Dregente.long=true} tries more seeds.
  */
+@Tag("slow")
 class CourseTest {
     private static final Words WORDS = new Words(false);
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d)\\. ");

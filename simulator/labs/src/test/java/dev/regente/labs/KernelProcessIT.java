@@ -1,8 +1,8 @@
 package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.regente.support.Programs;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -131,7 +131,10 @@ class KernelProcessIT {
     /** The search for forbidden calls is left out here, as if a class had deceived it. */
     @Test
     void submissionReachesNeitherFilesNorNetwork(@TempDir Path directory) throws Exception {
-        assumeTrue(sandbox.isolates(), "this system has no sandbox");
+        if (!sandbox.isolates()) {
+            Programs.missing(
+                    "there is no sandbox. To run this test: Linux with user namespaces, and apt-get install util-linux");
+        }
         Path file = Files.writeString(directory.resolve("grades.txt"), "secret");
         try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             String code = """

@@ -10,9 +10,11 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No acknowledged sale is lost or doubled while the members change under faults: a few runs, with {@code -Dregente.long} 2,000. */
+@Tag("slow")
 class ChangingMembersTest {
     private static final int USUAL = 8;
 

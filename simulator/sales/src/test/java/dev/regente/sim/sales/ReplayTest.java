@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.TestFactory;
  * Replays recorded runs: those that once failed ({@code src/test/resources/regressions}), and the one that {@code
  * -Dregente.run=FILE} names, whose trace goes to {@code FILE.trace}.
  */
+@Tag("slow")
 class ReplayTest {
 
     @TestFactory

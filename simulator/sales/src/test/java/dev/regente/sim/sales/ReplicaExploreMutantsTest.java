@@ -20,12 +20,14 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The explorer finds every wrong replica, and finds nothing in the correct one within the same bounds. */
+@Tag("slow")
 class ReplicaExploreMutantsTest {
     private static final int DEPTH = 80;
 

@@ -14,11 +14,13 @@ import dev.regente.sim.explore.search.RandomWalks;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.Strategy;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Explores the unmodified replica kernel in every order of events within bounds. */
+@Tag("slow")
 class ReplicaExploreTest {
     private static final Limits LIMITS = Limits.standard().withThreads(2);
 

@@ -15,11 +15,13 @@ import dev.regente.sim.core.Violation;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each rule is needed: without it some storm breaks a promise. Seeds are tried from 1 on, so the outcome is fixed. */
+@Tag("slow")
 class ReplicaMutantsTest {
 
     private static final List<String> PROMISES = List.of(

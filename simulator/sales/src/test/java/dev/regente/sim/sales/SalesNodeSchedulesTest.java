@@ -4,9 +4,11 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.scenario.Scenario;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The same as {@link SalesNodeProperties} by plain seeds: a few in every build, {@code -Dregente.long} for 2,000. */
+@Tag("slow")
 class SalesNodeSchedulesTest {
     private static final int USUAL = 8;
 

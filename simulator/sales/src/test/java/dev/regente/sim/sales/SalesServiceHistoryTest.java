@@ -11,6 +11,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * The histories of clients of the sales service are linearizable, with no sale lost or doubled: {@value #USUAL} schedules in every
  * build, 2,000 with {@code -Dregente.long=true}. The judge of these histories finds wrong services.
  */
+@Tag("slow")
 class SalesServiceHistoryTest {
     private static final int USUAL = 10;
     private static final int SEEDS = 400;

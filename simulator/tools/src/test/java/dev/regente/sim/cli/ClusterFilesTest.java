@@ -21,11 +21,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The job files in docs/cluster can be parsed, are consistent, and contain valid command lines. */
+@Tag("slow")
 class ClusterFilesTest {
     private static final Path FOLDER =
             Path.of(System.getProperty("regente.home", "..")).resolve("docs/cluster");

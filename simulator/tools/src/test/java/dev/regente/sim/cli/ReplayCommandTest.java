@@ -3,8 +3,8 @@ package dev.regente.sim.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sim.election.ElectionSystem;
-import dev.regente.sim.election.FailingRuns;
 import dev.regente.sim.files.RunFiles;
+import dev.regente.sim.replay.FailingRuns;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;

@@ -19,8 +19,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class HostileTwinTest {
     private static final Path THIS_JAVA = Path.of(System.getProperty("java.home"));
     private static final Scenario ROUGH = ScenarioYaml.read(

@@ -15,12 +15,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The explorer finds every wrong kernel, and finds nothing in the correct one within the same bounds. */
+@Tag("slow")
 class ExploreMutantsTest {
     private static final int RIGHT = Boolean.getBoolean("regente.long") ? 20_000 : 300;
 

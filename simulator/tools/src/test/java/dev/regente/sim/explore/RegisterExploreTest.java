@@ -10,10 +10,12 @@ import dev.regente.sim.explore.search.Strategy;
 import dev.regente.sim.explore.system.ScenarioModels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A database confirms the leader: every order of events with two and three candidates, and what happens without each rule. */
+@Tag("slow")
 class RegisterExploreTest {
     private static KernelModel model(int candidates, String safety, String bounds) {
         Scenario.Cluster cluster =

@@ -1,0 +1,111 @@
+package dev.regente.sim.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.election.ElectionScenarios;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.election.Nomination;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * The properties of {@link ElectionProperties} over consecutive seeds, for each algorithm, level and size of the cluster:
+ * 20 schedules of each, 10,000 with {@code -Dregente.long=true}. Repeated runs must be identical.
+ */
+@Tag("slow")
+class ElectionSweepTest {
+    private static final int SCHEDULES =
+            Boolean.parseBoolean(System.getProperty("regente.long", "false")) ? 10_000 : 20;
+
+    static Stream<Arguments> clusters() {
+        List<Arguments> clusters = new ArrayList<>();
+        for (Nomination algorithm : List.of(Nomination.BULLY, Nomination.RING)) {
+            for (String safety : List.of("tokens", "leased")) {
+                for (int nodes : List.of(3, 4, 5, 7, 9)) {
+                    clusters.add(Arguments.of(algorithm, safety, nodes));
+                }
+            }
+        }
+        return clusters.stream();
+    }
+
+    static Stream<Arguments> smallClusters() {
+        return clusters().filter(cluster -> (int) cluster.get()[2] <= 5);
+    }
+
+    @ParameterizedTest(name = "{0} {1} n={2}")
+    @MethodSource("clusters")
+    void promisesHoldForEverySeed(Nomination algorithm, String safety, int nodes) {
+        // runs are independent: the sum is the same in any order
+        long events = LongStream.rangeClosed(1, SCHEDULES)
+                .parallel()
+                .map(seed -> GeneratedRun.check(
+                                new ElectionSystem(),
+                                ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)))
+                        .events())
+                .sum();
+        assertThat(events).as("something happened in these runs").isGreaterThan(100L * SCHEDULES);
+    }
+
+    /** 5 schedules of each in every build; {@code -Dregente.first} is the first seed, {@code -Dregente.schedules} their number. */
+    @ParameterizedTest(name = "{0} {1} n={2}")
+    @MethodSource("clusters")
+    void promisesHoldUnderEveryKindOfFault(Nomination algorithm, String safety, int nodes) {
+        checkSeeds(seed -> ElectionScenarios.swarm(algorithm, safety, nodes, seed, Choices.seeded(seed)));
+    }
+
+    /** The numbers are those of the test above. */
+    @ParameterizedTest(name = "{0} {1} n={2}")
+    @MethodSource("smallClusters")
+    void promisesHoldWhileTheMembersChange(Nomination algorithm, String safety, int nodes) {
+        checkSeeds(seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
+    }
+
+    /** Otherwise the test above would prove nothing. */
+    @Test
+    void lastWantedMembersVoteInTheEnd() {
+        // in run 28 the greeting of the new node is lost
+        for (long seed : new long[] {1, 2, 3, 4, 5, 6, 7, 28}) {
+            Scenario scenario =
+                    ElectionScenarios.withOtherMembers(Nomination.BULLY, "leased", seed == 28 ? 4 : 5, seed);
+            List<Fault> faults = scenario.faults();
+            assertThat(GeneratedRun.check(new ElectionSystem(), scenario)
+                            .report()
+                            .get("voters"))
+                    .isEqualTo(faults.get(faults.size() - 1).named().stream()
+                            .map(NodeId::number)
+                            .toList());
+        }
+    }
+
+    private static void checkSeeds(LongFunction<Scenario> scenarios) {
+        long first = Long.getLong("regente.first", 1);
+        long count = Long.getLong("regente.schedules", SCHEDULES == 20 ? 5 : SCHEDULES);
+        long events = LongStream.range(first, first + count)
+                .parallel()
+                .map(seed -> GeneratedRun.check(new ElectionSystem(), scenarios.apply(seed))
+                        .events())
+                .sum();
+        assertThat(events).as("something happened in these runs").isGreaterThan(100L * count);
+    }
+
+    @ParameterizedTest(name = "{0} {1} n={2}")
+    @MethodSource("clusters")
+    void repeatedRunIsIdentical(Nomination algorithm, String safety, int nodes) {
+        Scenario scenario = ElectionScenarios.draw(algorithm, safety, nodes, nodes, Choices.seeded(nodes));
+        assertThat(new ScenarioRun(scenario).twin()).isEmpty();
+    }
+}

@@ -1,0 +1,302 @@
+package dev.regente.sim.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Waiting;
+import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.live.LiveRun;
+import dev.regente.sim.run.Move;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Manual steps in a live run: they can be undone, branched and saved, and a replay repeats them to the last bit. */
+class LiveRunTest {
+    private static LiveRun live(long fromNanos) throws IOException {
+        return new LiveRun(
+                ScenarioSource.find("principal-returns").scenario(List.of(ScenarioSetting.parse("until=12s"))),
+                fromNanos);
+    }
+
+    private static LiveRun live() throws IOException {
+        return new LiveRun(
+                ScenarioSource.find("heartbeats").scenario(List.of(ScenarioSetting.parse("until=2s"))), 50_000_000);
+    }
+
+    private static Waiting nextMessage(LiveRun run) {
+        for (int i = 0; i < 200; i++) {
+            for (Waiting each : run.simulation().waitingList()) {
+                if (each.kind().equals("message")) {
+                    return each;
+                }
+            }
+            run.next(1);
+        }
+        throw new AssertionError("no message was ever under way");
+    }
+
+    private static String lastEvent(LiveRun run) {
+        List<String> lines = run.trace().lines().toList();
+        return lines.get(lines.size() - 2);
+    }
+
+    @Test
+    void chosenMessageIsDeliveredNextOrLost() throws IOException {
+        LiveRun run = live();
+        Waiting delivered = nextMessage(run);
+        run.move(Move.Action.HAPPEN, delivered.id(), 0);
+        assertThat(lastEvent(run)).contains("\"kind\":\"received\"", "\"type\":\"" + delivered.what() + "\"");
+        assertThat(run.simulation().waitingList()).noneMatch(each -> each.id() == delivered.id());
+        Waiting lost = nextMessage(run);
+        run.move(Move.Action.LOSE, lost.id(), 0);
+        assertThat(lastEvent(run)).contains("\"kind\":\"dropped\"", "lost by hand");
+    }
+
+    /** A second click on the same button. */
+    @Test
+    void eventCanBeChosenOnlyOnce() throws IOException {
+        LiveRun run = live();
+        Waiting message = nextMessage(run);
+        run.move(Move.Action.LOSE, message.id(), 0);
+        for (Move.Action action : List.of(Move.Action.LOSE, Move.Action.HAPPEN)) {
+            assertThatThrownBy(() -> run.move(action, message.id(), 0)).hasMessageContaining("is no longer waiting");
+        }
+        assertThat(run.moves()).hasSize(1);
+    }
+
+    @Test
+    void chosenTimerFiresAtItsTimeAndNotEarly() throws IOException {
+        LiveRun run = live();
+        Waiting timer = run.simulation().waitingList().stream()
+                .filter(each -> each.kind().equals("timer"))
+                .reduce((first, second) -> second)
+                .orElseThrow();
+        run.move(Move.Action.HAPPEN, timer.id(), 0);
+        assertThat(lastEvent(run)).contains("\"kind\":\"timer\"", "\"at\":" + timer.atNanos() + ",");
+    }
+
+    @Test
+    void undoRestoresThePreviousRun() throws IOException {
+        LiveRun run = live();
+        String before = run.trace();
+        List<Waiting> waiting = run.simulation().waitingList();
+        run.move(Move.Action.CRASH, 1, 0);
+        assertThat(run.simulation().isUp(run.simulation().nodes().get(0))).isFalse();
+        run.next(20);
+        run.undo();
+        run.undo();
+        assertThat(run.trace()).isEqualTo(before);
+        assertThat(run.simulation().waitingList()).isEqualTo(waiting);
+        assertThat(run.moves()).isEmpty();
+    }
+
+    @Test
+    void branchKeepsEarlierEventsAndMoves() throws IOException {
+        LiveRun run = live();
+        run.move(Move.Action.CRASH, 1, 0);
+        long crash =
+                run.trace().lines().filter(line -> line.contains("\"kind\":")).count() - 1;
+        run.next(15);
+        List<String> first = run.trace().lines().toList();
+        run.move(Move.Action.RESTART, 1, 0);
+        run.next(10);
+        run.branch(crash + 5);
+        assertThat(run.moves()).hasSize(1);
+        List<String> now = run.trace().lines().toList();
+        assertThat(first).startsWith(now.subList(0, now.size() - 1).toArray(String[]::new));
+        run.branch(crash - 1);
+        assertThat(run.moves()).isEmpty();
+        assertThatThrownBy(() -> run.branch(1_000_000)).hasMessageContaining("there is no event");
+    }
+
+    @Test
+    void savedRunReplaysIdentically() throws IOException {
+        LiveRun run = live(2_900_000_000L);
+        run.move(Move.Action.PAUSE, 2, 300_000_000);
+        run.move(Move.Action.LOSE, nextMessage(run).id(), 0);
+        run.next(7);
+        run.move(Move.Action.HAPPEN, nextMessage(run).id(), 0);
+        run.move(Move.Action.CRASH, 3, 0);
+        run.next(30);
+        run.move(Move.Action.RESTART, 3, 0);
+        RunFile saved = RunFile.parse(run.recording().write());
+        assertThat(saved.moves()).hasSize(5);
+        Replay.Result again = Replay.of(saved, line -> {});
+        assertThat(again.differences()).isEmpty();
+        assertThat(new RunFile(saved.scenario(), saved.choices(), saved.fingerprint(), saved.violation()))
+                .as("without the moves it is another run")
+                .satisfies(other ->
+                        assertThat(Replay.of(other, line -> {}).differences()).isNotEmpty());
+    }
+
+    @Test
+    void cutLinkLosesMessagesUntilItIsHealed() throws IOException {
+        LiveRun run = live(2_900_000_000L);
+        NodeId leader = run.simulation().nodes().get(4);
+        NodeId two = run.simulation().nodes().get(1);
+        run.move(Move.Action.CUT, 5, 2);
+        run.move(Move.Action.CUT, 5, 2);
+        assertThat(run.simulation().passes(leader, two)).isFalse();
+        assertThat(run.simulation().passes(two, leader)).isFalse();
+        run.next(200);
+        assertThat(run.trace().lines().anyMatch(line -> line.contains("\"fate\":\"cut\"")))
+                .isTrue();
+        run.move(Move.Action.HEAL, 2, 5);
+        assertThat(run.simulation().passes(leader, two)).isTrue();
+        assertThat(run.simulation().passes(two, leader)).isTrue();
+        long events = run.simulation().events();
+        run.move(Move.Action.HEAL, 2, 5);
+        assertThat(run.simulation().events()).as("nothing is cut any more").isEqualTo(events);
+        assertReplaysIdentically(run);
+    }
+
+    private static LiveRun bully(String safety) {
+        return new LiveRun(
+                ScenarioYaml.read(
+                        "bully", "until: 20s\ncluster: { algorithm: bully, safety: " + safety + ", nodes: 4 }\n"),
+                3_000_000_000L);
+    }
+
+    /** Returns the voters that the running nodes knew last, each set once. */
+    private static List<String> knownVoters(LiveRun run) {
+        return run.simulation().nodes().stream()
+                .filter(run.simulation()::isUp)
+                .map(node -> run.simulation()
+                        .kernel(node, "election", ElectionKernel.class)
+                        .configuration()
+                        .voters()
+                        .toString())
+                .distinct()
+                .toList();
+    }
+
+    @Test
+    void nodesLeaveAndJoinTheVoters() {
+        LiveRun run = bully("leased");
+        run.move(Move.Action.LEAVE, 4, 0); // the leader, which hands over
+        run.pass(2_000_000_000L);
+        assertThat(knownVoters(run)).containsExactly("[n1, n2, n3]");
+        run.move(Move.Action.JOIN, 4, 0);
+        run.move(Move.Action.LEAVE, 1, 0);
+        run.pass(2_000_000_000L);
+        assertThat(knownVoters(run)).as("both changes").containsExactly("[n2, n3, n4]");
+        run.undo();
+        run.undo();
+        run.undo();
+        assertThat(knownVoters(run)).containsExactly("[n1, n2, n3]");
+        run.move(Move.Action.CRASH, 1, 0);
+        run.move(Move.Action.LEAVE, 1, 0);
+        run.pass(20_000_000_000L);
+        assertThat(run.firstViolation()).isNull();
+        assertThat(knownVoters(run))
+                .as("4 has left, and hears no more of them")
+                .containsExactly("[n2, n3]", "[n1, n2, n3]");
+        assertReplaysIdentically(run);
+    }
+
+    @Test
+    void votersOfATextbookClusterStay() {
+        LiveRun run = bully("classic");
+        assertThat(run.changesMembers()).isFalse();
+        assertThatThrownBy(() -> run.move(Move.Action.LEAVE, 4, 0)).hasMessageContaining("at classic");
+        assertThat(run.moves()).isEmpty();
+    }
+
+    @Test
+    void endOfAnEarlierPauseDoesNotResumeANode() throws IOException {
+        LiveRun run = live(2_900_000_000L);
+        NodeId two = run.simulation().nodes().get(1);
+        run.move(Move.Action.PAUSE, 2, 300_000_000);
+        run.next(3);
+        run.move(Move.Action.RESUME, 2, 0);
+        assertThat(run.simulation().isPaused(two)).isFalse();
+        run.move(Move.Action.PAUSE, 2, 5_000_000_000L);
+        run.pass(1_000_000_000);
+        assertThat(run.simulation().isPaused(two)).isTrue();
+        assertReplaysIdentically(run);
+    }
+
+    @Test
+    void delayedMessageArrivesLaterByThatTime() throws IOException {
+        LiveRun run = live();
+        Waiting message = nextMessage(run);
+        run.move(Move.Action.DELAY, message.id(), 40_000_000);
+        assertThat(run.simulation().waitingList())
+                .filteredOn(each -> each.id() == message.id())
+                .singleElement()
+                .satisfies(later -> assertThat(later.atNanos()).isEqualTo(message.atNanos() + 40_000_000));
+        run.pass(100_000_000);
+        assertThat(run.trace().lines())
+                .filteredOn(line -> line.contains("\"message\":{\"id\":" + message.number() + ","))
+                .singleElement()
+                .asString()
+                .contains("\"at\":" + (message.atNanos() + 40_000_000) + ",");
+        assertReplaysIdentically(run);
+    }
+
+    /** A recorded run opens at its end; a branch from an earlier event can change it. */
+    @Test
+    void savedRunOpensAtItsEndAndCanBeChanged() throws IOException {
+        LiveRun run = live();
+        run.move(Move.Action.CRASH, 1, 0);
+        RunFile saved = RunFile.parse(run.recording().write());
+        LiveRun opened = LiveRun.of(saved, false);
+        assertThat(opened.isOver()).isTrue();
+        assertThat(opened.outcome().fingerprint()).isEqualTo(saved.fingerprint());
+        assertThat(opened.moves()).isEqualTo(run.moves());
+        opened.branch(run.simulation().events() - 2);
+        assertThat(opened.outcome()).isNull();
+        opened.move(Move.Action.CRASH, 2, 0);
+        opened.pass(10_000_000_000L);
+        assertThat(opened.outcome().fingerprint()).isNotEqualTo(saved.fingerprint());
+        assertReplaysIdentically(opened);
+    }
+
+    private static void assertReplaysIdentically(LiveRun run) {
+        RunFile saved = RunFile.parse(run.recording().write());
+        assertThat(Replay.of(saved, line -> {}).differences()).isEmpty();
+    }
+
+    @Test
+    void movesAreWrittenAndReadAndOtherTextIsRejected() {
+        Move move = new Move(12, Move.Action.PAUSE, 3, 1_000);
+        assertThat(Move.parse(move.toString())).isEqualTo(move);
+        assertThat(Move.parse("12 lose 345")).isEqualTo(new Move(12, Move.Action.LOSE, 345, 0));
+        assertThatThrownBy(() -> Move.parse("12 burn 3")).hasMessageContaining("is no move");
+        assertThatThrownBy(() -> Move.parse("-1 lose 3")).hasMessageContaining("is no move");
+    }
+
+    /** A prepared return gives the same run as one from the start: before, between and after the moves, and in pieces. */
+    @Test
+    void preparedReturnLeadsToTheSameRun() throws IOException {
+        for (long event : new long[] {40, 119, 120, 121, 200, 399}) {
+            LiveRun plain = live(0);
+            LiveRun prepared = live(0);
+            for (LiveRun run : List.of(plain, prepared)) {
+                run.next(120 - run.simulation().events());
+                run.move(Move.Action.CRASH, 5, 0);
+                run.next(100);
+                run.move(Move.Action.CUT, 4, 3);
+                run.next(300);
+            }
+            String before = prepared.trace();
+            prepared.prepareReturn(30, 10);
+            prepared.prepareReturn(event, 25);
+            prepared.prepareReturn(event, 1000);
+            assertThat(prepared.trace()).isEqualTo(before);
+            for (LiveRun run : List.of(plain, prepared)) {
+                run.branch(event);
+                run.move(Move.Action.CRASH, 2, 0);
+                run.next(200);
+            }
+            assertThat(prepared.trace()).as("event " + event).isEqualTo(plain.trace());
+            assertThat(prepared.moves()).isEqualTo(plain.moves());
+        }
+    }
+}

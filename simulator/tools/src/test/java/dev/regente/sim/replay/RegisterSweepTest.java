@@ -1,0 +1,147 @@
+package dev.regente.sim.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.Violation;
+import dev.regente.sim.election.ElectionChecks;
+import dev.regente.sim.election.ElectionScenarios;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.election.Nomination;
+import dev.regente.sim.election.RegisterProgram;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A database confirms the leader: under every kind of fault, and how long and how many statements that takes. */
+class RegisterSweepTest {
+    private static final int SCHEDULES = Boolean.getBoolean("regente.long") ? 10_000 : 20;
+
+    /** 20 schedules of each row, 10,000 with {@code -Dregente.long=true}. */
+    @ParameterizedTest(name = "{0}, candidates: {1}")
+    @CsvSource({"tokens, 1", "tokens, 2", "tokens, 3", "tokens, 8", "leased, 1", "leased, 2", "leased, 3", "leased, 8"})
+    void promisesHoldForEverySeed(String safety, int candidates) {
+        long first = Long.getLong("regente.first", 1);
+        long count = Long.getLong("regente.schedules", SCHEDULES);
+        long events = LongStream.range(first, first + count)
+                .parallel()
+                .map(seed -> GeneratedRun.check(
+                                new ElectionSystem(), ElectionScenarios.database(safety, candidates, seed))
+                        .events())
+                .sum();
+        assertThat(events).as("something happened in these runs").isGreaterThan(50L * count);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tokens", "leased"})
+    void ringNominatesToo(String safety) {
+        for (long seed = 1; seed <= 20; seed++) {
+            Scenario scenario = ElectionScenarios.database(safety, 4, seed);
+            LeaderView view = new LeaderView();
+            Simulation simulation = new Simulation(
+                            scenario.conditions(),
+                            new RegisterProgram(
+                                    node -> ElectionSystem.settings(scenario, node),
+                                    NodeId.of(5),
+                                    Set.of(),
+                                    Nomination.RING),
+                            Choices.seeded(seed))
+                    .watch(view)
+                    .watch(new ElectionChecks(safety.equals("leased")));
+            simulation.at(2_000_000_000L, world -> world.crash(view.leader(world), false));
+            simulation.run(10_000_000_000L);
+            assertThat(simulation.violations()).as("seed %d", seed).isEmpty();
+            assertThat(view.agreedLeader(simulation)).as("seed %d", seed).isNotNull();
+        }
+    }
+
+    /** The database forgets its last commits, but a candidate that still runs has seen each term that it forgets. */
+    @Test
+    void tokensGrowAlthoughTheDatabaseForgetsSome() {
+        String forgetful = """
+                name: a database forgets its last commits
+                until: 12s
+                cluster: { algorithm: database, safety: tokens, nodes: 3, lease: 1s, without: [%s] }
+                faults:
+                  - { at: 2s, pause: leader, for: 900ms }
+                  - { at: 4s, pause: leader, for: 900ms }
+                  - { at: 6s, pause: leader, for: 900ms }
+                  - { at: 8s, restore: 3, to: 6s ago }
+                """;
+        // the other rule hides the mistake: a node never takes one of its own tokens again
+        String other = "ended-lead-stays-ended";
+        assertThat(tokensThatDoNotGrow(forgetful.formatted(other))).isEmpty();
+        assertThat(tokensThatDoNotGrow(forgetful.formatted(other + ", above-all-seen")))
+                .isNotEmpty();
+    }
+
+    private static List<Violation> tokensThatDoNotGrow(String yaml) {
+        ScenarioRun.Outcome outcome = run(yaml);
+        // a database that forgets breaks an assumption: the violations are findings
+        return Stream.concat(outcome.violations().stream(), outcome.findings().stream())
+                .filter(each -> each.property().matches("tokens-only-grow|one-leader-per-term"))
+                .toList();
+    }
+
+    private static ScenarioRun.Outcome run(String yaml) {
+        return new ScenarioRun(ScenarioYaml.read("test", yaml)).run();
+    }
+
+    /** A round trip takes 20 ms. */
+    @ParameterizedTest
+    @CsvSource({"tokens, 3, 60", "tokens, 4, 60", "tokens, 9, 60", "leased, 3, 1060", "leased, 9, 1060"})
+    void deadLeaderIsReplacedInTime(String safety, int nodes, double mostMillis) {
+        for (int seed = 1; seed <= 30; seed++) {
+            ScenarioRun.Outcome outcome = run("""
+                    name: the leader crashes
+                    seed: %d
+                    until: 6s
+                    cluster: { algorithm: database, safety: %s, nodes: %d, lease: 1s }
+                    network: { latency: 10ms }
+                    storage: { sync: 0s }
+                    faults: [{ at: %dms, crash: leader }]
+                    """.formatted(seed, safety, nodes, 3_000 + 17 * seed));
+            double detected = (double) outcome.report().get("timeToDetectMillis");
+            assertThat((double) outcome.report().get("timeToElectMillis") - detected)
+                    .as("seed %d", seed)
+                    .isLessThan(mostMillis);
+        }
+    }
+
+    /** The leader writes three times in each lease, and the others read nothing while they hear it. */
+    @Test
+    void databaseHasLittleToDoAtRest() {
+        ScenarioRun.Outcome outcome = run("""
+                name: at rest
+                until: 60s
+                cluster: { algorithm: database, nodes: 9, lease: 1s }
+                """);
+        assertThat(requests(outcome)).isBetween(180L, 220L);
+    }
+
+    @Test
+    void sixtyFourCandidatesStartTogether() {
+        ScenarioRun.Outcome outcome = run("""
+                name: all start
+                until: 2s
+                cluster: { algorithm: database, nodes: 65 }
+                expect: { eventually: { agreed-leader: 500ms } }
+                """);
+        assertThat(outcome.held()).isTrue();
+        assertThat(requests(outcome)).isLessThan(4 * 64);
+    }
+
+    private static long requests(ScenarioRun.Outcome outcome) {
+        return outcome.traffic().byType().get("CHANGE-ROW").sent();
+    }
+}

@@ -1,0 +1,51 @@
+package dev.regente.support;
+
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Assumptions;
+
+/**
+ * Finds the installed programs that a test needs. Without one, the test is skipped and says what to install. With
+ * {@code -Dregente.programs.required=true}, as in continuous integration, it fails instead.
+ */
+public final class Programs {
+    static final String REQUIRED = "regente.programs.required";
+
+    private Programs() {}
+
+    /**
+     * Returns the path of a program, or ends the calling test.
+     *
+     * @param installation the command that installs it, such as {@code apt-get install mariadb-server}
+     */
+    public static Path require(String name, String installation) {
+        return find(name).orElseGet(() -> missing(name + " is not on the PATH. To run this test: " + installation));
+    }
+
+    /** Looks on the PATH, and in {@code /usr/sbin}, where Debian puts servers and which is only on the PATH of root. */
+    public static Optional<Path> find(String name) {
+        String path = Objects.requireNonNullElse(System.getenv("PATH"), "");
+        return Stream.concat(Stream.of(path.split(File.pathSeparator)), Stream.of("/usr/sbin"))
+                .filter(directory -> !directory.isEmpty())
+                .flatMap(directory -> Stream.of(new File(directory, name), new File(directory, name + ".exe")))
+                .filter(File::isFile)
+                .map(File::toPath)
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    /** Ends the calling test because the machine lacks something; the message says what to install. Never returns. */
+    public static <T> T missing(String message) {
+        if (Boolean.getBoolean(REQUIRED)) {
+            return Assertions.fail(message);
+        }
+        // Surefire only counts skipped tests, and keeps the reasons in its XML files
+        System.err.println("SKIPPED: " + message);
+        return Assumptions.abort(message);
+    }
+}
