@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
@@ -26,6 +28,7 @@ import picocli.CommandLine.Model.PositionalParamSpec;
  */
 class ReleasedInterfaceTest {
     private static final String REQUIRED = "!";
+    private static final Pattern IMPORT = Pattern.compile("import (dev\\.regente\\.[\\w.]+);");
 
     private final TreeSet<String> lines = new TreeSet<>();
 
@@ -91,6 +94,32 @@ class ReleasedInterfaceTest {
                 .map(name -> "<artifactId>" + name.group(1) + "</artifactId>")
                 .toList();
         assertThat(released).hasSize(9).allSatisfy(name -> assertThat(present).contains(name));
+    }
+
+    /** Solutions of labs and kernels of one's own begin with these imports, so the comparison of the API must cover them. */
+    @Test
+    void whatStartersImportIsInTheBaseline() throws IOException {
+        TreeSet<String> released = new TreeSet<>();
+        for (String library : List.of("election-lib.jar", "simulator.jar")) {
+            try (ZipFile jar = new ZipFile(
+                    Checkout.ROOT.resolve("release/baseline/" + library).toFile())) {
+                jar.stream().forEach(entry -> released.add(entry.getName().replaceAll("[/$]", ".")));
+            }
+        }
+        TreeSet<String> imported = new TreeSet<>();
+        for (String folder : List.of("docs/labs", "docs/algorithms")) {
+            try (Stream<Path> files = Files.walk(Checkout.ROOT.resolve(folder))) {
+                for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|md)"))
+                        .toList()) {
+                    IMPORT.matcher(Files.readString(file))
+                            .results()
+                            .forEach(type -> imported.add(type.group(1) + ".class"));
+                }
+            }
+        }
+        assertThat(imported)
+                .contains("dev.regente.election.protocol.ElectionNotice.class")
+                .isSubsetOf(released);
     }
 
     /**
