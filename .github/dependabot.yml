@@ -15,3 +15,7 @@ updates:
     directory: /
     schedule:
       interval: weekly
+  - package-ecosystem: npm
+    directory: /.ci/linters
+    schedule:
+      interval: monthly

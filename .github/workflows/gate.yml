@@ -9,6 +9,21 @@ permissions:
   contents: read
 
 jobs:
+  # with the linters and all programs: no test may be skipped for lack of one
+  complete:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - name: Allow the user namespaces of the grader's sandbox
+        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - run: .ci/run
+
   verify:
     strategy:
       fail-fast: false
@@ -24,7 +39,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp verify
+      - run: mvn -B -ntp verify -Pthorough
       - if: runner.os != 'Windows'
         run: ./regente demo --auto --seconds 10
       - if: runner.os == 'Windows'
