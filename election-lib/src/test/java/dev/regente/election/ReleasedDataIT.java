@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.fencing.FencingGuard;
 import dev.regente.election.fencing.FileGuard;
+import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
@@ -14,9 +15,11 @@ import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.schedule.SlotStore;
+import java.io.BufferedReader;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.time.Instant;
 import java.util.Map;
 import java.util.TreeMap;
@@ -25,6 +28,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.h2.jdbcx.JdbcDataSource;
+import org.h2.tools.RunScript;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +54,11 @@ class ReleasedDataIT {
                 }
             }
         }
+    }
+
+    /** Since 0.3.0 a directory shows that it is a copy, and its only voter then skips the tokens that it may have issued since. */
+    private static long skipped(String release) {
+        return release.equals("0.1") || release.equals("0.2") ? 0 : 1_000_000;
     }
 
     private String next() throws InterruptedException {
@@ -95,7 +105,7 @@ class ReleasedDataIT {
 
     /** The node led three times, and its attached kernel increased a counter three times. */
     @ParameterizedTest
-    @CsvSource({"0.1, 7710113340053576418", "0.2, 7736013304756560885"})
+    @CsvSource({"0.1, 7710113340053576418", "0.2, 7736013304756560885", "0.3, 5842905657252359404"})
     void directoryOfOneElectionIsRead(String release, long identity) throws Exception {
         unpack(release);
         Attachment<Long> reader = Attachment.of("counter", new Reader(), SILENT)
@@ -107,7 +117,7 @@ class ReleasedDataIT {
                 .peers("1=127.0.0.1:0")
                 .data(dir.resolve("one"))
                 .attach(reader)
-                .onElected(lead -> output.add("token " + lead.token()))
+                .onElected(lead -> output.add("token " + (lead.token() - skipped(release))))
                 .build()) {
             election.start();
             assertThat(next())
@@ -120,7 +130,7 @@ class ReleasedDataIT {
 
     /** {@code duty-0} was led once, {@code duty-1} twice and {@code duty-2} three times. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3"})
     void directoryOfManyElectionsIsRead(String release) throws Exception {
         unpack(release);
         try (ElectionNode node = Election.builder("duties")
@@ -132,7 +142,7 @@ class ReleasedDataIT {
             for (int duty = 0; duty < 3; duty++) {
                 String name = "duty-" + duty;
                 node.election(name)
-                        .onElected(lead -> output.add(name + " token " + lead.token()))
+                        .onElected(lead -> output.add(name + " token " + (lead.token() - skipped(release))))
                         .open();
                 assertThat(next()).isEqualTo(name + " token " + (duty + 2));
             }
@@ -141,7 +151,7 @@ class ReleasedDataIT {
 
     /** The guard has seen token 5. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1", "0.2"})
+    @ValueSource(strings = {"0.1", "0.2", "0.3"})
     void fileOfGuardIsRead(String release) throws Exception {
         unpack(release);
         FencingGuard guard = FileGuard.open(dir.resolve("guard"));
@@ -153,10 +163,54 @@ class ReleasedDataIT {
     }
 
     /** One job ended its last slot, the other was interrupted. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0.2", "0.3"})
+    void slotsOfJobsAreRead(String release) throws Exception {
+        unpack(release);
+        assertReleasedSlots(SlotStore.inFiles(dir.resolve("slots")));
+    }
+
+    /** Node 1 began alone and led with token 1; node 2 was added and led with token 2; node 1 was removed. */
     @Test
-    void slotsOfJobsAreRead() throws Exception {
-        unpack("0.2");
-        SlotStore slots = SlotStore.inFiles(dir.resolve("slots"));
+    void storedMembersOverrideThePeers() throws Exception {
+        unpack("0.3");
+        try (Election election = Election.builder("grown")
+                .node(2)
+                .peers("1=127.0.0.1:27101,2=127.0.0.1:27102/observer")
+                .bind("127.0.0.1:0")
+                .data(dir.resolve("members/n2"))
+                .onElected(lead -> output.add("token " + lead.token()))
+                .build()) {
+            election.start();
+            assertThat(next()).isEqualTo("token " + (skipped("0.3") + 3));
+            assertThat(election.control().members().keySet())
+                    .extracting(member -> member.id() + " " + member.role())
+                    .containsExactly("n2 VOTER");
+        }
+    }
+
+    /** A dump of H2 after the third leader was killed. The guard has seen token 5. */
+    @Test
+    void tablesAreRead() throws Exception {
+        unpack("0.3");
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:released-tables");
+        try (Connection open = database.getConnection();
+                BufferedReader dump = Files.newBufferedReader(dir.resolve("tables.sql"));
+                Election election = Election.builder("orders")
+                        .register(JdbcRegister.of(database))
+                        .bind("127.0.0.1:0")
+                        .onElected(lead -> output.add("token " + lead.token()))
+                        .build()) {
+            RunScript.execute(open, dump);
+            election.start();
+            assertThat(next()).isEqualTo("token 4");
+            assertThat(JdbcGuard.of("orders").highest(open)).isEqualTo(5);
+            assertReleasedSlots(SlotStore.inDatabase(database));
+        }
+    }
+
+    private static void assertReleasedSlots(SlotStore slots) throws Exception {
         assertThat(slots.read("nightly")).contains(new SlotStore.Slot(Instant.parse("2026-12-21T03:00:00Z"), 7, true));
         assertThat(slots.read("Relatório diário"))
                 .contains(new SlotStore.Slot(Instant.parse("2026-12-21T04:00:00Z"), 8, false));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** Node 1 runs release 0.1.0 of the library, node 2 this build, and node 3 release 0.2.0. Each of them leads in turn. */
+/** Node 1 runs release 0.1.0 of the library, node 2 this build, node 3 release 0.2.0 and node 4 release 0.3.0. Each of them leads in turn. */
 class ReleasedNodeIT {
     @TempDir
     Path dir;
@@ -36,21 +36,23 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(3);
+        String peers = LoopbackPorts.peers(4);
         try (URLClassLoader first = release("0.1");
-                URLClassLoader second = release("0.2")) {
+                URLClassLoader second = release("0.2");
+                URLClassLoader third = release("0.3")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
-                    second.loadClass(ReleasedNode.class.getName()));
+                    second.loadClass(ReleasedNode.class.getName()),
+                    third.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
-                for (int id = 1; id <= 3; id++) {
+                for (int id = 1; id <= 4; id++) {
                     nodes.put(id, (AutoCloseable) versions.get(id - 1)
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2}) {
                     lead(next);
                 }
             } finally {
@@ -75,7 +77,7 @@ class ReleasedNodeIT {
         return type.getProtectionDomain().getCodeSource().getLocation();
     }
 
-    /** Asks the current leader to hand over, until all three nodes follow this one. */
+    /** Asks the current leader to hand over, until all nodes follow this one. */
     private void lead(int next) throws InterruptedException {
         long end = System.nanoTime() + 300_000_000_000L;
         int leader = 0;

@@ -24,13 +24,14 @@ import picocli.CommandLine;
  * never regenerated: every later build reads them.
  *
  * <p>{@code log} holds every kind of command of its release, and its node was killed. {@code cut} is a log that begins
- * after its first entries.
+ * after its first entries. {@code moved} is node 2 after it was added to the node of {@code log}, and that was removed.
  */
 class ReleasedDataIT {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String LUCAS = "56789012345";
     private static final String ROSA_OF_0_1 = "0.1, 11122233344, rosa-secret";
     private static final String LUCAS_OF_0_2 = "0.2, " + LUCAS + ", demo";
+    private static final String LUCAS_OF_0_3 = "0.3, " + LUCAS + ", demo";
 
     @TempDir
     Path dir;
@@ -51,9 +52,13 @@ class ReleasedDataIT {
     }
 
     private SalesNode start(String data) throws Exception {
+        return start(data, 1, FreePorts.peers(1));
+    }
+
+    private SalesNode start(String data, int id, String peers) throws Exception {
         SalesNode node = SalesNode.start(NodeSettings.of(
-                "--id=1",
-                "--peers=" + FreePorts.peers(1),
+                "--id=" + id,
+                "--peers=" + peers,
                 "--http=127.0.0.1:0",
                 "--data=" + dir.resolve(data),
                 "--no-rehearsal"));
@@ -100,7 +105,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
     void killedNodeContinuesWithItsData(String release, String manager, String password) throws Exception {
         unpack(release);
         try (SalesNode node = start("log")) {
@@ -110,7 +115,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
     void databaseIsRebuiltFromLog(String release, String manager, String password) throws Exception {
         unpack(release);
         Files.delete(dir.resolve("log/sales.db"));
@@ -122,11 +127,21 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.1, 22233344455, teo-secret", "0.2, 52998224725, nora-new-secret"})
+    @CsvSource({"0.1, 22233344455, teo-secret", "0.2, 52998224725, nora-new-secret", "0.3, 52998224725, nora-new-secret"
+    })
     void changedPasswordIsKept(String release, String seller, String password) throws Exception {
         unpack(release);
         try (SalesNode node = start("log")) {
             assertThat(logIn(seller, password)).isNotEmpty();
+            assertThat(node.failure()).isNotDone();
+        }
+    }
+
+    @Test
+    void addedNodeContinuesWithItsStoredMembers() throws Exception {
+        unpack("0.3");
+        try (SalesNode node = start("moved", 2, "1=127.0.0.1:27101,2=127.0.0.1:27102/observer")) {
+            assertAnswers("log.json", logIn(LUCAS, "demo"));
             assertThat(node.failure()).isNotDone();
         }
     }
@@ -141,7 +156,7 @@ class ReleasedDataIT {
     }
 
     @ParameterizedTest
-    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2})
+    @CsvSource({ROSA_OF_0_1, LUCAS_OF_0_2, LUCAS_OF_0_3})
     void newClusterStartsFromBackup(String release, String manager, String password) throws Exception {
         unpack(release);
         String[] restore = {

@@ -23,14 +23,24 @@ class ReleasedFilesTest {
 
     /** A scenario, choices with labels, a trail, and in {@code moves.run} manual steps. */
     @ParameterizedTest
-    @ValueSource(strings = {"0.1/bully.run", "0.1/swarm.run", "0.1/moves.run", "0.2/raft.run"})
+    @ValueSource(
+            strings = {
+                "0.1/bully.run",
+                "0.1/swarm.run",
+                "0.1/moves.run",
+                "0.2/raft.run",
+                "0.3/format-2.run",
+                "0.3/database.run",
+                "0.3/members.run",
+                "0.3/old-disk.run"
+            })
     void recordedRunIsReadCompletely(String name) throws IOException {
         assertThat(RunFile.parse(text(name)).write()).isEqualTo(text(name));
     }
 
     /** Every scenario of that release, and one with every key. A recorded run of a scenario with another digest is refused. */
     @ParameterizedTest
-    @CsvSource({"0.1/scenarios.txt, 62", "0.2/scenarios.txt, 65"})
+    @CsvSource({"0.1/scenarios.txt, 62", "0.2/scenarios.txt, 65", "0.3/scenarios.txt, 65"})
     void scenariosKeepTheirDigests(String name, int count) throws IOException {
         List<String> others = new ArrayList<>();
         String[] scenarios = text(name).split("(?m)^--- ");

@@ -1,0 +1,29 @@
+package dev.regente.sim.replay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.run.RunFile;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs that a release recorded replay to the last event. Those of 0.1.0 are only read ({@code ReleasedFilesTest}): its kernels differ. */
+class ReleasedRunsTest {
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "0.2/raft",
+                "0.3/format-2",
+                "0.3/database",
+                "0.3/members",
+                "0.3/old-disk"
+            })
+    void recordedRunReplays(String name) throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
+            RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+            assertThat(Replay.of(recorded, line -> {}).differences()).isEmpty();
+        }
+    }
+}
