@@ -616,6 +616,10 @@
           <name>!regente.lean</name>
         </property>
       </activation>
+      <modules>
+        <!-- only tests -->
+        <module>testing/models</module>
+      </modules>
       <dependencies>
         <dependency>
           <groupId>org.junit.jupiter</groupId>

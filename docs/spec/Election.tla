@@ -7,8 +7,8 @@
      heartbeat's send stamp. So there is no horizon. A leader sends at every instant at which it leads; a voter acknowledges
      the newest heartbeat (an older stamp only makes a shorter lease).
    Mut: the rules taken out. Names in capitals are those of dev.regente.election.protocol.Rule; the others are parts of a rule,
-   or faults, that the kernel has no switch for. Opt: "guard" watches a guarded resource, "bootCheck" and "directed" see
-   README.md, "carry" and "noRelease" are readings of the text. With "returns" a restarted node finds the oldest copy of
+   or faults, that the kernel has no switch for. Opt: "guard" watches a guarded resource, "directed" allows only the
+   campaigns of one counterexample, "bootCheck", "carry" and "noRelease" are readings of the text. With "returns" a restarted node finds the oldest copy of
    its disk (R13). *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, Cands, None, MaxT, D, MaxRestart, Leased, Mut, Opt
@@ -87,7 +87,7 @@ MayGrant(v, c, b, t) ==
      \/ M("BARRIER_ON_VOTE") /\ ~IsQuar(v)
      \/ M("noQuarVote") /\ IsQuar(v)
 GrantTo(v, c, b, t, S) ==      \* a promise is written with the acknowledgement in it: no barrier for another node runs
-  LET again == t = dur[v].pT /\ c = dur[v].pTo IN
+  LET again == (t = dur[v].pT /\ c = dur[v].pTo) \/ M("PROMISE_DURABLE") IN     \* without it, a restart keeps only real acknowledgements
   Set([dur EXCEPT ![v].pT = t, ![v].pTo = c, ![v].pB = IF O("bootCheck") THEN b ELSE 0,
                   ![v].aL = IF again THEN @ ELSE c, ![v].aT = IF again THEN @ ELSE t],
       [BarAfter(v) EXCEPT ![v].ah = IF again THEN @ ELSE TRUE], S,
@@ -217,6 +217,7 @@ Tok == "TOK" \notin err           \* tokens of one node strictly increase, also 
 Grd == "GRD" \notin err           \* the guard never accepts a smaller token after a larger one
 Ord == "ORD" \notin err           \* leased: terms grow in activation order
 S2  == Leased => Cardinality({n \in Nodes : vol[n].lease > 0}) <= 1
+AcksGrow == [][nres' = nres => \A v \in Nodes : dur'[v].aT >= dur[v].aT]_vars     \* a process never returns to an older leader
 (* Reachability probes: they must be violated, otherwise the model does nothing. *)
 NeverTwoTerms == Cardinality({t \in Terms : holder[t][1] # None}) < 2
 NeverTwoNodes == Cardinality({holder[t][1] : t \in Terms} \ {None}) < 2

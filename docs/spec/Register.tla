@@ -4,9 +4,10 @@
    - Nominators are not trusted: a node writes whenever the rules allow it.
    - A crash and the restart are one step.
    - Time is relative: a lease and a wait are ticks that remain, age counts the ticks since the last write was sent.
+   Leased: the level leased. At tokens a candidate may take the row at any time, because it may suspect the leader at any time.
    Mut: the rules taken out, with the names of dev.regente.election.protocol.RegisterRule. Clocks do not drift here. *)
-EXTENDS Naturals, FiniteSets
-CONSTANTS Nodes, None, MaxVer, D, MaxRestart, Mut
+EXTENDS Naturals, FiniteSets, TLC
+CONSTANTS Nodes, None, MaxVer, D, MaxRestart, Leased, Mut
 
 M(x) == x \in Mut
 Max(a, b) == IF a > b THEN a ELSE b
@@ -19,7 +20,7 @@ VARIABLES
   ans,    \* ans[n]: the answer to n's newest request, if it is under way
   st,     \* st[n]: p process, know the known row, wait until it may be taken, want and age the last write,
           \*        top and ver the highest term and version seen, hold the token, lease what is left of it, last the newest token
-  over,   \* releases that were sent: <<node, process, newest token>>
+  over,   \* releases that were sent: <<node, process, the row without a holder>>
   holder, nres, err
 vars == <<row, wr, ans, st, over, holder, nres, err>>
 
@@ -30,8 +31,8 @@ Init ==
   /\ holder = [t \in 1..(MaxVer + 1) |-> <<None, 0>>]
 
 Own(n, r) == r.h = n /\ r.p = st[n].p
-IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3] \/ M("EXACT_RELEASE"))
-MayTake(n) == LET r == st[n].know IN r.h = None \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ M("WHOLE_WAIT")
+IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3].t \/ M("EXACT_RELEASE"))
+MayTake(n) == LET r == st[n].know IN r.h = None \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
 
 Hold(n) ==           \* takes or renews the row: RegisterAccess.hold
   LET s == st[n]
@@ -73,13 +74,20 @@ Learn(n) ==          \* the answer arrives: RegisterKernel.handleAnswer
   /\ ans' = [ans EXCEPT ![n] = None]
   /\ UNCHANGED <<row, wr, over, nres>>
 
-Hear(n, l) ==        \* a heartbeat: RegisterAccess.observe
+Observe(s, r) ==     \* another candidate shows a row: RegisterAccess.observe
+  IF r.t > s.know.t \/ (r.t = s.know.t /\ r.v > s.know.v)
+  THEN [s EXCEPT !.know = r, !.wait = D, !.top = Max(@, r.t), !.ver = Max(@, r.v)] ELSE s
+
+Hear(n, l) ==        \* a heartbeat, to which a leader yields: RegisterRoles.handleHeartbeat
   LET r == st[l].know
-      known == st[n].know
-  IN /\ st[l].hold > 0 /\ st[n].hold = 0
-     /\ r.t > known.t \/ (r.t = known.t /\ r.v > known.v)
-     /\ st' = [st EXCEPT ![n].know = r, ![n].wait = D, ![n].top = Max(@, r.t), ![n].ver = Max(@, r.v)]
+  IN /\ n # l /\ st[l].hold > 0 /\ r.h = l /\ r.t >= st[n].know.t
+     /\ st' = [st EXCEPT ![n] = Observe([@ EXCEPT !.hold = 0, !.lease = 0], r)]
      /\ UNCHANGED <<row, wr, ans, over, holder, nres, err>>
+
+HearRelease(n, o) == \* it shows a row that may never have been written: RegisterRoles.handleRelease
+  /\ o[1] # n
+  /\ st' = [st EXCEPT ![n] = Observe(@, o[3])]
+  /\ UNCHANGED <<row, wr, ans, over, holder, nres, err>>
 
 Release(n) ==        \* from the known row, and from the one that the last write may have left: RegisterAccess.release
   LET s == st[n]
@@ -87,7 +95,7 @@ Release(n) ==        \* from the known row, and from the one that the last write
       next == [t |-> Max(s.know.t, s.want.t), h |-> None, p |-> 0, v |-> s.ver + 1]
   IN /\ from # {} /\ next.v <= MaxVer
      /\ wr' = wr \cup {<<r, next>> : r \in from}
-     /\ over' = IF s.hold > 0 THEN over \cup {<<n, s.p, s.last>>} ELSE over
+     /\ over' = IF s.hold > 0 THEN over \cup {<<n, s.p, next>>} ELSE over
      /\ st' = [st EXCEPT ![n].want = next, ![n].ver = next.v,
                          ![n].hold = IF M("END_BEFORE_RELEASE") THEN @ ELSE 0, ![n].lease = IF M("END_BEFORE_RELEASE") THEN @ ELSE 0]
      /\ ans' = [ans EXCEPT ![n] = None]
@@ -108,6 +116,7 @@ Tick ==
 Next ==
   \/ \E n \in Nodes : Hold(n) \/ Answer(n) \/ Learn(n) \/ Release(n) \/ Restart(n)
   \/ \E n, l \in Nodes : Hear(n, l)
+  \/ \E n \in Nodes, o \in over : HearRelease(n, o)
   \/ \E w \in wr : Write(w)
   \/ Tick
 
@@ -115,5 +124,14 @@ Spec == Init /\ [][Next]_vars
 
 S1 == "S1" \notin err                                        \* one process for each token
 Tok == "TOK" \notin err                                      \* the tokens of a process grow
-S2 == Cardinality({n \in Nodes : st[n].lease > 0}) <= 1      \* one leader at an instant
+S2 == Leased => Cardinality({n \in Nodes : st[n].lease > 0}) <= 1      \* one leader at an instant
+(* Reachability probes: they must be violated, otherwise these steps never happen. *)
+NeverYields == \A n, l \in Nodes : st[n].hold > 0 => ~ENABLED Hear(n, l)
+NeverLearnsUnwritten == \A n \in Nodes : st[n].know.v <= row.v
+
+(* Fewer states: what no later step can read is left out. The version of the row never falls. *)
+Sym == Permutations(Nodes)
+View == <<row, {w \in wr : w[1] = row \/ w[1].v > row.v}, ans, over, holder, nres, err,
+          [n \in Nodes |-> [st[n] EXCEPT !.wait = IF ~Leased \/ st[n].know.h = None \/ Own(n, st[n].know) THEN 0 ELSE @,
+                                         !.age = IF st[n].want.h = None THEN 0 ELSE @]]>>
 =============================================================================

@@ -57,7 +57,7 @@ Init ==
   /\ ack = [t \in Term |-> [n \in Node |-> 0]]
   /\ lcm = [t \in Term |-> 0]
   /\ cmt = {} /\ bad = FALSE /\ crashes = 0
-  /\ wiped = NoNode /\ lrn = FALSE /\ join = 0
+  /\ wiped = NoNode /\ lrn = FALSE /\ join = (IF MaxReturn > 0 THEN <<0, 0>> ELSE 0)
 
 \* raise the durable promise of n to t; whoever promises a higher term stops acting on its own
 Raise(n, t) ==
