@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,13 +38,11 @@ import java.util.stream.Collectors;
  * /explain} return lists. {@code ?election=NAME} selects one election; the answer is 404 while it is not open.
  *
  * <p>By default it listens on loopback. It has neither authentication nor encryption: to give others access, use a reverse proxy
- * that you trust. Limits: two threads, 64 queued requests, no request bodies. There is no time limit for a client to send its
- * request; the JDK can set one for the whole process with {@code -Dsun.net.httpserver.maxReqTime=SECONDS}. Needs the module {@code
- * jdk.httpserver}.
+ * that you trust. Limits: 16 requests at a time, no request bodies. When more arrive, requests that are older than half a second
+ * are dropped, the oldest first, so clients that never finish theirs block nobody. Needs the module {@code jdk.httpserver}.
  */
 public final class ElectionHttp implements AutoCloseable {
     private static final int BACKLOG = 64;
-    private static final int THREADS = 2;
     private static final String JSON = "application/json";
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
@@ -64,7 +59,7 @@ public final class ElectionHttp implements AutoCloseable {
     private final Source source;
     private final Counters counters;
     private final HttpServer server;
-    private final ThreadPoolExecutor threads;
+    private final RequestThreads threads;
 
     private record Answer(int status, String type, String body) {}
 
@@ -72,20 +67,7 @@ public final class ElectionHttp implements AutoCloseable {
         this.source = source;
         this.counters = counters;
         this.server = server;
-        this.threads = new ThreadPoolExecutor(
-                THREADS,
-                THREADS,
-                1,
-                TimeUnit.MINUTES,
-                new ArrayBlockingQueue<>(BACKLOG),
-                work -> {
-                    Thread thread =
-                            new Thread(work, "regente-" + source.config().self() + "-http");
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                // if the queue is full, the accepting thread handles the request, and accepts no others meanwhile
-                new ThreadPoolExecutor.CallerRunsPolicy());
+        this.threads = new RequestThreads("regente-" + source.config().self() + "-http");
     }
 
     /**
@@ -244,6 +226,6 @@ public final class ElectionHttp implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
-        threads.shutdownNow();
+        threads.interruptAll();
     }
 }

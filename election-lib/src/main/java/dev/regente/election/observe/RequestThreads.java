@@ -1,0 +1,70 @@
+package dev.regente.election.observe;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs each HTTP request on a thread of its own, and limits their number. The JDK's server reads a request on that thread, so a
+ * client that never finishes its request occupies it. When all are occupied, the oldest request makes room: the interrupt closes
+ * its connection. So stalled clients cannot keep a liveness probe from its answer.
+ */
+final class RequestThreads implements Executor {
+    static final int LIMIT = 16;
+    /** A burst of ordinary requests waits instead: no request is dropped before this age. */
+    private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private final String name;
+    /** When each request began, the oldest first. */
+    private final Map<Thread, Long> running = new LinkedHashMap<>();
+
+    RequestThreads(String name) {
+        this.name = name;
+    }
+
+    /** Blocks the accepting thread while there is no room, for at most the grace time. */
+    @Override
+    public synchronized void execute(Runnable request) {
+        while (running.size() >= LIMIT) {
+            makeRoom();
+        }
+        Thread thread = new Thread(() -> run(request), name);
+        thread.setDaemon(true);
+        thread.start();
+        running.put(thread, System.nanoTime());
+    }
+
+    private void makeRoom() {
+        Thread oldest = running.keySet().iterator().next();
+        long remaining = running.get(oldest) + GRACE_NANOS - System.nanoTime();
+        if (remaining <= 0) {
+            running.remove(oldest);
+            oldest.interrupt();
+            return;
+        }
+        try {
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new RejectedExecutionException(e);
+        }
+    }
+
+    private void run(Runnable request) {
+        try {
+            request.run();
+        } finally {
+            synchronized (this) {
+                running.remove(Thread.currentThread());
+                notifyAll();
+            }
+        }
+    }
+
+    /** Drops all requests that are in progress. */
+    synchronized void interruptAll() {
+        running.keySet().forEach(Thread::interrupt);
+    }
+}
