@@ -14,6 +14,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -26,6 +27,8 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class DataFolder implements DataFiles {
     private static final int MAX_BYTES = 100_000_000;
+    private static final int MAX_LINES = 2_000_000;
+    private static final int LONGEST_LINE = 10_000;
 
     private final Path folder;
     private final Map<String, String> texts = new ConcurrentHashMap<>();
@@ -87,13 +90,31 @@ public final class DataFolder implements DataFiles {
                     throw new ScenarioException(name + " has more than " + MAX_BYTES / 1_000_000
                             + " MB; keep every tenth line, or only the column that counts");
                 }
-                return decode(bytes);
+                return limited(name, decode(bytes));
             }
         } catch (InvalidPathException e) {
             throw new ScenarioException("\"" + name + "\" is no name of a file");
         } catch (IOException e) {
             throw new ScenarioException(name + " cannot be read: " + e.getMessage());
         }
+    }
+
+    /** Refuses a text that would cost its reader far more memory than its size. */
+    static String limited(String name, String text) {
+        int number = 0;
+        for (Iterator<String> lines = text.lines().iterator(); lines.hasNext(); ) {
+            if (++number > MAX_LINES) {
+                throw new ScenarioException(name + " has more than " + MAX_LINES + " lines; keep every tenth line");
+            }
+            if (lines.next().length() > LONGEST_LINE) {
+                throw ScenarioException.at(
+                        name,
+                        number,
+                        0,
+                        "more than " + LONGEST_LINE + " characters; write one time or link on each line");
+            }
+        }
+        return text;
     }
 
     /** Decodes a text as programs save it: UTF-16 with its mark, UTF-8, or else one byte for each character. */

@@ -7,53 +7,62 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Reads the links of a network: two numbers of nodes on each line, separated by spaces, a tab, a comma, a semicolon or
- * hyphens. Ignores further columns, a header, comments, and links that are there twice. If the file counts nodes from 0,
- * each number gets larger by one.
+ * hyphens. They are in the columns with headings such as Source and Target, or else in the first two. Ignores further
+ * columns, comments, and links that are there twice. If the file counts nodes from 0, each number gets larger by one.
  */
 final class LinkList {
-    private static final Pattern LINE =
-            Pattern.compile("\"?([0-9]{1,9})\"?(?:\\s*(?:--|->|[,;])\\s*|\\s+)\"?([0-9]{1,9})\"?(?:[\\s,;].*)?");
-    private static final Pattern COMMENT = Pattern.compile("(?:#|%|//).*|");
+    private static final Pattern COMMENT = Pattern.compile("(?:#|%|//).*|[,;]*");
+    private static final Pattern ANY_SEPARATOR = Pattern.compile("(?<!\\s)\\s*+(?:--|->|[,;])\\s*+|\\s++");
+    private static final Pattern NODE = Pattern.compile("[0-9]{1,9}");
+    private static final Pattern SOURCE = heading("source|src|from|start|tail|origin|origem|de", "1|a|u");
+    private static final Pattern TARGET = heading("target|dst|dest|destination|to|end|head|destino|para", "2|b|v");
+    private static final Pattern ROW_NUMBER =
+            Pattern.compile("(?iu)((edge|link|aresta)[ _-]?)?(id|index|índice|nr?\\.?|nº|no\\.?)?");
 
     private final String name;
     private boolean fromZero;
+
+    private record Row(int line, String text, List<String> cells) {
+        String cell(int place) {
+            return place < cells.size() ? cells.get(place) : "";
+        }
+    }
 
     LinkList(String name) {
         this.name = name;
     }
 
+    /** Matches headings such as {@code from}, {@code FromNodeId}, {@code nó de origem} and {@code node_1}. */
+    private static Pattern heading(String words, String ends) {
+        String node = "(node|vertex|nó|no|id)";
+        return Pattern.compile("(?iu)(" + node + "[ _.-]?(de )?)?(" + words + ")([ _.-]?" + node + "){0,2}|" + node
+                + "[ _.-]?(" + ends + ")");
+    }
+
     List<Topology.Link> read(String text) {
-        List<int[]> pairs = new ArrayList<>();
-        int number = 0;
-        boolean first = true;
-        for (String line : text.lines().map(String::strip).toList()) {
-            number++;
-            if (COMMENT.matcher(line).matches()) {
-                continue;
+        List<Row> rows = rows(text);
+        int source = 0;
+        int target = 1;
+        if (!rows.isEmpty() && isHeader(rows.get(0).text())) {
+            Row header = rows.remove(0);
+            boolean named = place(header, SOURCE) >= 0 && place(header, TARGET) >= 0;
+            if (named) {
+                source = place(header, SOURCE);
+                target = place(header, TARGET);
             }
-            Matcher matcher = LINE.matcher(line);
-            if (matcher.matches()) {
-                int one = Integer.parseInt(matcher.group(1));
-                int other = Integer.parseInt(matcher.group(2));
-                if (one == other) {
-                    throw error(number, "a link from node " + one + " to itself; remove this line");
-                }
-                fromZero |= one == 0 || other == 0;
-                pairs.add(new int[] {one, other});
-            } else if (!first || !line.matches("[^0-9].*")) {
-                throw error(
-                        number,
-                        "\"" + MeasuredTimes.brief(line) + "\" is no link; write two numbers of nodes, like 1,2");
-            }
-            first = false;
+            refuseRowNumbers(header, named, rows);
         }
-        if (pairs.isEmpty()) {
+        if (rows.isEmpty()) {
             throw new ScenarioException(name + " has no links; write two numbers of nodes on each line, like 1,2");
+        }
+        List<int[]> pairs = new ArrayList<>();
+        for (Row row : rows) {
+            pairs.add(pair(row, row.cell(source), row.cell(target)));
         }
         int more = fromZero ? 1 : 0;
         Set<Topology.Link> links = new LinkedHashSet<>();
@@ -62,6 +71,76 @@ final class LinkList {
                     NodeId.of(Math.min(pair[0], pair[1]) + more), NodeId.of(Math.max(pair[0], pair[1]) + more)));
         }
         return List.copyOf(links);
+    }
+
+    private static boolean isHeader(String line) {
+        return !line.matches("\"?[0-9].*");
+    }
+
+    /** A header's sign separates the columns of all lines that have it, so that cells may be empty or contain spaces. */
+    private static List<Row> rows(String text) {
+        List<Row> rows = new ArrayList<>();
+        Pattern ofHeader = ANY_SEPARATOR;
+        int number = 0;
+        for (String line : text.lines().toList()) {
+            number++;
+            String stripped = line.strip();
+            if (COMMENT.matcher(stripped).matches()) {
+                continue;
+            }
+            if (rows.isEmpty() && isHeader(stripped)) {
+                ofHeader = List.of("\t", ";", ",").stream()
+                        .filter(line::contains)
+                        .findFirst()
+                        .map(Pattern::compile)
+                        .orElse(ANY_SEPARATOR);
+            }
+            boolean inColumns =
+                    !ofHeader.equals(ANY_SEPARATOR) && ofHeader.matcher(line).find();
+            rows.add(new Row(
+                    number, stripped, inColumns ? Cells.of(line, ofHeader) : Cells.of(stripped, ANY_SEPARATOR)));
+        }
+        return rows;
+    }
+
+    private static int place(Row header, Pattern heading) {
+        return IntStream.range(0, header.cells().size())
+                .filter(i -> heading.matcher(header.cell(i)).matches())
+                .findFirst()
+                .orElse(-1);
+    }
+
+    /** Refuses a table whose first column may number its rows, unless the headings say where the nodes are. */
+    private void refuseRowNumbers(Row header, boolean named, List<Row> rows) {
+        if (rows.isEmpty()
+                || !rows.stream().allMatch(row -> NODE.matcher(row.cell(2)).matches())) {
+            return;
+        }
+        boolean counts = Cells.countLines(rows.stream().map(row -> row.cell(0)).toList());
+        boolean unheaded = rows.get(0).cells().size() > header.cells().size(); // as R writes the names of rows
+        if (named
+                ? counts && unheaded
+                : counts || ROW_NUMBER.matcher(header.cell(0)).matches()) {
+            throw error(
+                    header.line(),
+                    "the first column may be a node or the number of the row; give each column a heading, and those of"
+                            + " the nodes Source and Target");
+        }
+    }
+
+    private int[] pair(Row row, String source, String target) {
+        if (!NODE.matcher(source).matches() || !NODE.matcher(target).matches()) {
+            throw error(
+                    row.line(),
+                    "\"" + MeasuredTimes.brief(row.text()) + "\" is no link; write two numbers of nodes, like 1,2");
+        }
+        int one = Integer.parseInt(source);
+        int other = Integer.parseInt(target);
+        if (one == other) {
+            throw error(row.line(), "a link from node " + one + " to itself; remove this line");
+        }
+        fromZero |= one == 0 || other == 0;
+        return new int[] {one, other};
     }
 
     private ScenarioException error(int line, String what) {

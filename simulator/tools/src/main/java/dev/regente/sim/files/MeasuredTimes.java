@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,20 +16,31 @@ import java.util.stream.IntStream;
 /**
  * Reads measured durations: one on each line, a column of a table, or the output of {@code ping}. The unit stands after
  * the number, in the header, or in the scenario. A round trip counts half: a reply to {@code ping}, or a column whose
- * header names one. Skips comments, and cells that are empty or say that a probe was lost.
+ * header names one. Skips comments, rows such as Total, and cells that are empty or say that a probe was lost.
  */
 final class MeasuredTimes {
-    private static final int LONGEST_LINE = 10_000;
     private static final BigDecimal HOUR = BigDecimal.valueOf(3_600_000_000_000L);
     private static final BigDecimal TWO = BigDecimal.valueOf(2);
     /** {@code time=12.3 ms} in the language of the user; the summary of Windows has spaces around the sign. */
     private static final Pattern REPLY = Pattern.compile("\\p{L}([=<])([0-9]+(?:[.,][0-9]+)?) ?ms\\b");
 
-    /** A whole number with commas between thousands. */
-    private static final Pattern GROUPS = Pattern.compile("^[1-9][0-9]{0,2}(,[0-9]{3})+(?![0-9])");
+    /** The number of a probe of {@code ping}, and the share of lost ones in its summary. */
+    private static final Pattern SEQUENCE = Pattern.compile("(?:seq|req)=([0-9]{1,9})");
+
+    private static final Pattern LOSS = Pattern.compile("[ (]([0-9]{1,3}(?:[.,][0-9]{1,9})?)%(?:\\s|$)");
+    /** A whole number with commas or points between thousands. */
+    private static final Pattern GROUPS = Pattern.compile("^[1-9][0-9]{0,2}(?:[,.][0-9]{3})++(?![0-9eE])");
+
+    private static final Pattern WHOLE = Pattern.compile("([0-9]{1,3})\\b[^.,]*");
+    private static final Pattern SUMMARY =
+            Pattern.compile("(?iu)((grand |sub-?)?total( geral)?|sum|soma|mean|average|avg|m[eé]dia"
+                    + "|mediana?|min(imum)?|max(imum)?|m[ií]nimo|m[aá]ximo|std(ev|dev)?|desvio([ -]padrão)?|count):?");
 
     private static final Pattern VALUE = Pattern.compile(
             "([-+]?[0-9]+(?:[.,][0-9]+)?(?:[eE][-+]?[0-9]{1,3})?)\\s*(ns|us|ms|s)?", Pattern.CASE_INSENSITIVE);
+    /** Spaces separate columns only before a number, so that a unit stays with its time. */
+    private static final String SPACES = "(?<!\\s)\\s++(?=[-+0-9])";
+
     private static final Pattern LOST = Pattern.compile("|nan|na|n/a|null|none|-|\\*|inf", Pattern.CASE_INSENSITIVE);
     private static final Pattern ROUND_TRIP = Pattern.compile("\\b(rtt|round|ping)\\b");
     /** The names of each unit, from nanoseconds to seconds. */
@@ -42,6 +54,8 @@ final class MeasuredTimes {
     private final String column;
     private final String unit;
     private boolean roundTrips;
+    /** What the file has besides times, for the summary. */
+    private String leftOut = "";
 
     /**
      * @param column its name, or its number from 1; null if there is only one
@@ -54,7 +68,11 @@ final class MeasuredTimes {
     }
 
     /** A line that is neither empty nor a comment, with its cells. */
-    private record Row(int line, List<String> cells) {}
+    private record Row(int line, List<String> cells) {
+        String cell(int place) {
+            return place < cells.size() ? cells.get(place) : "";
+        }
+    }
 
     List<Long> read(String text) {
         List<String> lines = text.replace('\u00b5', 'u') // the two signs for micro
@@ -62,11 +80,6 @@ final class MeasuredTimes {
                 .lines()
                 .map(String::strip)
                 .toList();
-        for (int i = 0; i < lines.size(); i++) {
-            if (lines.get(i).length() > LONGEST_LINE) {
-                throw error(i + 1, "more than " + LONGEST_LINE + " characters; write one time on each line");
-            }
-        }
         List<Long> nanos = lines.stream().anyMatch(line -> REPLY.matcher(line).find()) ? replies(lines) : table(lines);
         if (nanos.isEmpty()) {
             throw new ScenarioException(name + " has no times; write one on each line, like 12.3 ms");
@@ -89,57 +102,127 @@ final class MeasuredTimes {
                 nanos.add(nanos(i + 1, reply.group(2), 2));
             }
         }
+        noteLoss(lostPercent(lines));
         return nanos;
+    }
+
+    /** The share of probes without a reply: by the summary of {@code ping}, or else by the gaps in their numbers. */
+    private static double lostPercent(List<String> lines) {
+        TreeSet<Integer> answered = new TreeSet<>();
+        for (String line : lines) {
+            Matcher loss = LOSS.matcher(line);
+            if (loss.find()) {
+                return Double.parseDouble(loss.group(1).replace(',', '.'));
+            }
+            Matcher sequence = SEQUENCE.matcher(line);
+            if (sequence.find() && REPLY.matcher(line).find()) {
+                answered.add(Integer.parseInt(sequence.group(1)));
+            }
+        }
+        return answered.isEmpty() ? 0 : 100 - 100.0 * answered.size() / (answered.last() - answered.first() + 1);
+    }
+
+    private void noteLoss(double percent) {
+        if (percent > 0) {
+            leftOut += String.format(
+                    Locale.ROOT, "; %.3g%% of the probes were lost, which only network.loss can simulate", percent);
+        }
     }
 
     private List<Long> table(List<String> lines) {
         List<String> data = lines.stream()
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .toList();
-        String separator = separator(data);
+        Pattern separator = Pattern.compile(separator(data));
         List<Row> rows = IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isEmpty() && !lines.get(i).startsWith("#"))
-                .mapToObj(i -> new Row(i + 1, cells(lines.get(i), separator)))
+                .mapToObj(i -> new Row(i + 1, Cells.of(lines.get(i), separator)))
                 .toList();
         if (rows.isEmpty()) {
             return List.of();
         }
         boolean hasHeader = rows.get(0).cells().stream()
                 .noneMatch(cell -> VALUE.matcher(cell).matches());
-        String titles = separator.startsWith("\\s") ? "\\s+" : separator;
-        List<String> header = hasHeader ? cells(lines.get(rows.get(0).line() - 1), titles) : List.of();
+        Pattern titles = separator.pattern().equals(SPACES) ? Pattern.compile("\\s+") : separator;
+        List<String> header = hasHeader ? Cells.of(lines.get(rows.get(0).line() - 1), titles) : List.of();
         int place = place(rows, header);
-        String title = hasHeader ? words(header.get(place)) : "";
+        String title = place < header.size() ? words(header.get(place)) : "";
         roundTrips = ROUND_TRIP.matcher(title).find();
-        List<Long> nanos = new ArrayList<>();
-        List<Row> values = rows.subList(hasHeader ? 1 : 0, rows.size());
+        List<Row> probes = withoutSummaries(rows.subList(hasHeader ? 1 : 0, rows.size()));
+        List<Row> values = probes.stream()
+                .filter(row -> !LOST.matcher(row.cell(place)).matches())
+                .toList();
+        noteLoss(100.0 * (probes.size() - values.size()) / probes.size());
         refuseThousands(values, place);
-        for (Row row : values) {
-            String cell = place < row.cells().size() ? row.cells().get(place) : "";
-            if (!LOST.matcher(cell).matches()) {
-                nanos.add(nanos(row.line(), cell, unitOf(row.line(), cell, title)));
-            }
-        }
+        List<Long> nanos = values.stream()
+                .map(row -> nanos(row.line(), row.cell(place), unitOf(row.line(), row.cell(place), title)))
+                .toList();
+        refuseUnnamedSummary(values, nanos, place);
         return nanos;
     }
 
-    /** Refuses 1,012 beside 980: the comma may stand between thousands, or before a fraction. */
-    private void refuseThousands(List<Row> rows, int place) {
-        List<Row> whole =
-                rows.stream().filter(row -> place < row.cells().size()).toList();
-        List<Row> commas = whole.stream()
-                .filter(row -> row.cells().get(place).contains(","))
-                .toList();
-        boolean inGroups = commas.stream()
-                .allMatch(row -> GROUPS.matcher(row.cells().get(place)).find());
-        boolean hasWhole = whole.stream().anyMatch(row -> row.cells().get(place).matches("[0-9]{1,3}\\b[^.,]*"));
-        if (!commas.isEmpty() && inGroups && hasWhole) {
-            Row first = commas.get(0);
-            String cell = first.cells().get(place);
+    /** Leaves out the rows at the end that have a name such as Total or Mean. */
+    private List<Row> withoutSummaries(List<Row> rows) {
+        int end = rows.size();
+        while (end > 0 && rows.get(end - 1).cells().stream().anyMatch(SUMMARY.asMatchPredicate())) {
+            end--;
+        }
+        if (end == 0) {
+            return rows; // a column that says of each time what kind it is
+        }
+        if (end < rows.size()) {
+            leftOut += "; without the summary from line " + rows.get(end).line() + " on";
+        }
+        return rows.subList(0, end);
+    }
+
+    /** Refuses a row whose first cell is no number although all above it are, and a last time that is the sum of the others. */
+    private void refuseUnnamedSummary(List<Row> rows, List<Long> nanos, int place) {
+        int numbered = (int) rows.stream()
+                .takeWhile(row -> row.cell(0).matches("[0-9][-0-9:./ TZ]*"))
+                .count();
+        int last = rows.size() - 1;
+        boolean isSum = last >= 3
+                && nanos.get(last) > 0
+                && nanos.subList(0, last).stream().mapToLong(each -> each).sum() == nanos.get(last);
+        if (isSum || (place > 0 && numbered >= 2 && numbered <= last)) {
+            Row row = rows.get(isSum ? last : numbered);
             throw error(
-                    first.line(),
-                    "\"" + brief(cell) + "\" may be " + cell.replace(",", "") + " or " + cell.replace(',', '.')
-                            + ": write the numbers without a sign between thousands");
+                    row.line(),
+                    "\"" + brief(String.join(" ", row.cells())) + "\" looks like a summary of the times above it;"
+                            + " remove it, or make it the first row if it is a measurement");
+        }
+    }
+
+    /**
+     * Refuses 1,012 or 1.012 beside 980: the sign may stand between thousands, or before a fraction. A point is the usual sign of
+     * a fraction, so it is in doubt only if the whole numbers are nearer to thousands: 12 beside 12.345 is not.
+     */
+    private void refuseThousands(List<Row> rows, int place) {
+        int largestWhole = rows.stream()
+                .map(row -> WHOLE.matcher(row.cell(place)))
+                .filter(Matcher::matches)
+                .mapToInt(whole -> Integer.parseInt(whole.group(1)))
+                .max()
+                .orElse(-1);
+        for (String sign : List.of(",", ".")) {
+            List<Row> signed =
+                    rows.stream().filter(row -> row.cell(place).contains(sign)).toList();
+            if (largestWhole < 0
+                    || !signed.stream()
+                            .allMatch(row -> GROUPS.matcher(row.cell(place)).find())) {
+                continue;
+            }
+            for (Row row : signed) {
+                String cell = row.cell(place);
+                int leading = Integer.parseInt(cell.split("[,.]", -1)[0]);
+                if (sign.equals(",") || largestWhole > Math.sqrt(1000) * leading) {
+                    throw error(
+                            row.line(),
+                            "\"" + brief(cell) + "\" may be " + cell.replace(sign, "") + " or " + cell.replace(',', '.')
+                                    + ": write the numbers without a sign between thousands, or all with a fraction");
+                }
+            }
         }
     }
 
@@ -156,7 +239,7 @@ final class MeasuredTimes {
         if (numbers && single) {
             return "\n"; // no line contains this
         }
-        return second.contains(",") ? "," : "\\s+(?=[-+0-9])";
+        return second.contains(",") ? "," : SPACES;
     }
 
     private static boolean isValue(String line) {
@@ -165,21 +248,10 @@ final class MeasuredTimes {
 
     /** Whether the numbers before the commas count the lines. */
     private static boolean isNumbering(List<String> data) {
-        List<String> whole = data.stream()
+        return Cells.countLines(data.stream()
                 .filter(line -> line.matches("[0-9]{1,9},.*"))
                 .map(line -> line.substring(0, line.indexOf(',')))
-                .toList();
-        return whole.size() > 2
-                && IntStream.range(1, whole.size())
-                        .allMatch(i -> Integer.parseInt(whole.get(i)) == Integer.parseInt(whole.get(i - 1)) + 1);
-    }
-
-    /** Splits a line; a separator inside quotes belongs to the cell. */
-    private static List<String> cells(String line, String separator) {
-        return Pattern.compile(separator + "(?=(?:[^\"]*\"[^\"]*\")*[^\"]*$)")
-                .splitAsStream(line)
-                .map(cell -> cell.replace("\"", "").strip())
-                .toList();
+                .toList());
     }
 
     private int place(List<Row> rows, List<String> header) {
@@ -192,7 +264,7 @@ final class MeasuredTimes {
                 : header.stream().map(MeasuredTimes::brief).collect(Collectors.joining(", "));
         if (column == null) {
             throw new ScenarioException(name + " has several columns; name one, like { measured: { file: " + name
-                    + ", column: " + (header.isEmpty() ? width : brief(header.get(width - 1))) + " } } (there are "
+                    + ", column: " + (header.size() < width ? width : brief(header.get(width - 1))) + " } } (there are "
                     + there + ")");
         }
         for (int i = 0; i < header.size(); i++) {
@@ -258,12 +330,13 @@ final class MeasuredTimes {
         List<Long> sorted = new ArrayList<>(nanos);
         Collections.sort(sorted);
         return String.format(
-                Locale.ROOT,
-                "%d times from %.3f to %.3f ms, median %.3f ms%s",
-                sorted.size(),
-                sorted.get(0) / 1e6,
-                sorted.get(sorted.size() - 1) / 1e6,
-                (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2e6,
-                roundTrips ? " (half of each round trip)" : "");
+                        Locale.ROOT,
+                        "%d times from %.3f to %.3f ms, median %.3f ms%s",
+                        sorted.size(),
+                        sorted.get(0) / 1e6,
+                        sorted.get(sorted.size() - 1) / 1e6,
+                        (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2e6,
+                        roundTrips ? " (half of each round trip)" : "")
+                + leftOut;
     }
 }

@@ -53,6 +53,11 @@ class DataFolderTest {
                 "Latency µs|250           ! !    ! 250",
                 "250 µs|3 MS              ! !    ! 250 3000",
                 "1.250000000000000000e+01 ! ! ms ! 12500",
+                "ms|12|12.345|11.678      ! !    ! 12000 12345 11678",
+                "ms|980|1.012|1.25        ! !    ! 980000 1012 1250",
+                "n,ms|1,10|2,12|Total,22  ! ms ! ! 10000 12000",
+                "host;ms|a;10|b;12|Média;11|Máximo;12 ! ms ! ! 10000 12000",
+                "kind,ms|avg,10|avg,12    ! ms ! ! 10000 12000",
                 "rtt_ms|12|14             ! !    ! 6000 7000",
                 "n,delay_ms|1,12|2,14     ! delay_ms ! ! 12000 14000",
                 "n,delay_ms|1,12|2,14     ! 2 !  ! 12000 14000",
@@ -83,6 +88,12 @@ class DataFolderTest {
                 "a,b_ms|1,2        ! c ! x has no column \"c\" (there are a, b_ms)",
                 "time<1ms          ! ! x, line 1: \"<1ms\" is no measured time; measure with a ping that prints fractions",
                 "latency_us|950|1,012|980 ! ! x, line 3: \"1,012\" may be 1012 or 1.012: write the numbers without a sign",
+                "latencia_us|980|1.012|870 ! ! x, line 3: \"1.012\" may be 1012 or 1.012: write the numbers without a sign",
+                "us|85|12.500|1.012 ! ! x, line 4: \"1.012\" may be 1012",
+                "n,ms|1,10|2,12|3,14|Summe,9 ! ms ! x, line 5: \"Summe 9\" looks like a summary of the times above it",
+                "n,ms|1,10|2,12|,11 ! ms ! x, line 4: \" 11\" looks like a summary",
+                "ms|10|12|14|36    ! ! x, line 5: \"36\" looks like a summary",
+                "ms|1,2 3,4        ! ! x has several columns; name one, like { measured: { file: x, column: 3 } }",
                 "latency_ms||      ! ! x has no times; write one on each line",
                 "# nothing         ! ! x has no times"
             })
@@ -99,6 +110,13 @@ class DataFolderTest {
                 "1 2|2 3|3 2              ! 1--2 2--3",
                 "source,target,weight|1,2,0.5|3,2,7 ! 1--2 2--3",
                 "# Nodes: 3|0~1|1~2       ! 1--2 2--3",
+                "Id,Source,Target|1,2,1|2,3,1|3,4,1 ! 1--2 1--3 1--4",
+                ",from,to|0,2,1|1,3,1     ! 1--2 1--3",
+                "~node_1~node_2|7~2~1     ! 1--2",
+                "Rótulo;Nó de destino;Nó de origem|a b;2;1|;3;1|;; ! 1--2 1--3",
+                "weight FromNodeId ToNodeId|9 1 2 ! 1--2",
+                "x,y,cost|2,1,5|3,1,5|5,4,1 ! 1--2 1--3 4--5",
+                "1 2 5|2 3 7|3 4 1        ! 1--2 2--3 3--4",
                 "1--2|2 -> 3              ! 1--2 2--3",
                 "1 2 {'weight': 3}|% end  ! 1--2"
             })
@@ -117,12 +135,40 @@ class DataFolderTest {
             value = {
                 "1 2|Lisboa Porto ! x, line 2: \"Lisboa Porto\" is no link; write two numbers of nodes, like 1,2",
                 "1 2|3 3          ! x, line 2: a link from node 3 to itself; remove this line",
+                "Kante,Von,Nach|1,2,1|2,3,1|3,4,1 ! x, line 1: the first column may be a node or the number of the row",
+                "id,x,y|10,2,1    ! x, line 1: the first column may be a node or the number of the row",
+                "from to|1 2 1|2 3 1|3 4 1 ! x, line 1: the first column may be a node or the number of the row",
                 "a b              ! x has no links"
             })
     void badLinksAreRefused(String text, String message) {
         assertThatThrownBy(() -> new LinkList("x").read(lines(text)))
                 .isInstanceOf(ScenarioException.class)
                 .hasMessageStartingWith(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "icmp_seq=1 time=2 ms|5 packets transmitted, 4 received, 20% packet loss ! ; 20.0% of the probes were lost",
+                "icmp_seq=1 time=2 ms|Request timeout for icmp_seq=2|icmp_seq=4 time=2 ms ! ; 50.0% of the probes were lost",
+                "tempo=12ms|Perdidos = 1 (25% de|perda), ! ; 25.0% of the probes were lost",
+                "ms|1|NaN|2|3 ! ; 25.0% of the probes were lost",
+                "ms|1|2|Total ! ; without the summary from line 4 on",
+                "icmp_seq=1 time=2 ms|1 packets transmitted, 1 received, 0% packet loss ! "
+            })
+    void summarySaysWhatIsNoLatency(String text, String note) {
+        MeasuredTimes reader = new MeasuredTimes("x", null, null);
+        String summary = reader.summary(reader.read(lines(text)));
+        assertThat(summary.replaceFirst("^[^;]*", "").split(",")[0]).isEqualTo(note == null ? "" : note);
+    }
+
+    @Test
+    void tooManyAndTooLongLinesAreRefused() {
+        assertThatThrownBy(() -> DataFolder.limited("x", "\n".repeat(2_000_001)))
+                .hasMessageStartingWith("x has more than 2000000 lines");
+        assertThatThrownBy(() -> DataFolder.limited("x", "1 2\n" + " ".repeat(10_001)))
+                .hasMessageStartingWith("x, line 2: more than 10000 characters");
     }
 
     @ParameterizedTest

@@ -1,0 +1,43 @@
+package dev.regente.sim.files;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** The cells of a line in a file of measurements or links, whose columns may also be separated by any number of spaces. */
+final class Cells {
+    private Cells() {}
+
+    /** Splits a line in linear time; a separator inside quotes belongs to the cell. Empty cells at the end are left out. */
+    static List<String> of(String line, Pattern separator) {
+        List<String> cells = new ArrayList<>();
+        Matcher next = separator.matcher(line);
+        boolean quoted = false;
+        int begin = 0;
+        int seen = 0;
+        while (next.find()) {
+            for (; seen < next.start(); seen++) {
+                quoted ^= line.charAt(seen) == '"';
+            }
+            if (!quoted) {
+                cells.add(line.substring(begin, next.start()));
+                begin = next.end();
+            }
+        }
+        cells.add(line.substring(begin));
+        while (cells.size() > 1 && cells.get(cells.size() - 1).isEmpty()) {
+            cells.remove(cells.size() - 1);
+        }
+        return cells.stream().map(cell -> cell.replace("\"", "").strip()).toList();
+    }
+
+    /** Whether a column has at least three whole numbers, each one more than the last. */
+    static boolean countLines(List<String> column) {
+        return column.size() > 2
+                && column.stream().allMatch(cell -> cell.matches("[0-9]{1,9}"))
+                && IntStream.range(1, column.size())
+                        .allMatch(i -> Integer.parseInt(column.get(i)) == Integer.parseInt(column.get(i - 1)) + 1);
+    }
+}
