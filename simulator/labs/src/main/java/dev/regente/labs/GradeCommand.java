@@ -52,6 +52,12 @@ final class GradeCommand extends LabCommand.Base {
     private Path sheet;
 
     @Option(
+            names = "--out-of",
+            paramLabel = "POINTS",
+            description = "The maximum grade in the sheet. Default: what the sheet says, else the lab's points.")
+    private String outOf;
+
+    @Option(
             names = "--column",
             paramLabel = "NAME",
             description = "The column for the points, such as the name of the assignment (Grade).")
@@ -116,7 +122,7 @@ final class GradeCommand extends LabCommand.Base {
                         : deadline.atZone(ZoneId.systemDefault()).toInstant(),
                 lateRule,
                 words);
-        GradeSheet grades = sheet == null ? null : GradeSheet.read(sheet, column, words);
+        GradeSheet grades = sheet == null ? null : GradeSheet.read(sheet, column, outOf, words);
         if (secret != null && !Files.isReadable(secret)) {
             throw new IllegalArgumentException(words.say("no-file", secret));
         }

@@ -36,6 +36,8 @@ final class GradeSheet {
     private static final Pattern COMMENTS = Pattern.compile("(?iu)feedback comments|comentários d[eo] feedback");
     /** The row that has the most points of each assignment, in Canvas and Google Classroom. */
     private static final Pattern MOST_ROW = Pattern.compile("(?iu)points( possible)?|pontos( possíveis)?");
+    /** A number above zero. */
+    private static final Pattern SCALE = Pattern.compile("(?=.*[1-9])\\d{1,6}([.,]\\d{1,6})?");
     /** Such as EX in Canvas, for a student who need not hand in. */
     private static final Pattern HAS_LETTER = Pattern.compile("\\p{L}");
     /** Titles may be above the names of the columns. */
@@ -52,8 +54,11 @@ final class GradeSheet {
     private final int head;
     private final int id;
     private final int points;
+    /** The maximum grade that the teacher gave in place of the sheet's, or null. */
+    private final String outOf;
 
-    private GradeSheet(Path file, String column, Words words) throws IOException {
+    private GradeSheet(Path file, String column, String outOf, Words words) throws IOException {
+        this.outOf = outOf;
         this.words = words;
         this.written = Files.getLastModifiedTime(file).toInstant();
         String content = PlainText.decode(Files.readAllBytes(file));
@@ -83,19 +88,35 @@ final class GradeSheet {
             throw new IllegalArgumentException(
                     words.say("sheet-column", file, column == null ? "" : column, String.join(", ", rows.get(head))));
         }
+        for (List<String> row : students()) {
+            String most = most(row);
+            boolean isStudent = !number(row).isEmpty() || !name(row).isBlank();
+            if (isStudent && most != null && !SCALE.matcher(most).matches()) {
+                throw new IllegalArgumentException(words.say("sheet-maximum", file, most));
+            }
+        }
+    }
+
+    /** Returns the maximum grade of a row as it is written; null if the sheet has none, and the lab's points count. */
+    private String most(List<String> row) {
+        if (outOf != null) {
+            return outOf;
+        }
+        return index(MOST) >= 0 ? row.get(index(MOST)).strip() : mostOfAll();
     }
 
     /**
      * Reads a sheet.
      *
      * @param column the name of the column for the points; null for that of Moodle
-     * @throws IllegalArgumentException if there is no such file, or a column is missing
+     * @param outOf the maximum grade; null for that of the sheet
+     * @throws IllegalArgumentException if there is no such file, a column is missing, or the maximum grade is no number
      */
-    static GradeSheet read(Path file, String column, Words words) throws IOException {
+    static GradeSheet read(Path file, String column, String outOf, Words words) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(words.say("no-file", file));
         }
-        return new GradeSheet(file, column, words);
+        return new GradeSheet(file, column, outOf, words);
     }
 
     /** Returns when the file was written. */
@@ -145,7 +166,6 @@ final class GradeSheet {
      * @return the names of students who are not in the table, or twice
      */
     List<String> fill(Path to, Lab lab, List<Grade> grades) throws IOException {
-        int most = index(MOST);
         int comment = index(COMMENTS);
         OwnRemarks own = new OwnRemarks(lab);
         Set<String> ids = students().stream().map(this::number).collect(Collectors.toSet()); // never iterated
@@ -163,7 +183,7 @@ final class GradeSheet {
             } else if (grade.graded()
                     && !HAS_LETTER.matcher(found.get(0).get(points)).find()) {
                 List<String> row = found.get(0);
-                row.set(points, points(grade, lab, most < 0 ? mostOfAll() : row.get(most)));
+                row.set(points, points(grade, lab, most(row)));
                 if (comment >= 0) {
                     row.set(comment, comment(own.removeFrom(row.get(comment)), grade.remark(words)));
                 }
@@ -173,15 +193,11 @@ final class GradeSheet {
         return missing;
     }
 
-    /** Returns the points on a scale that ends at {@code most}, with its decimal sign; unscaled if that is no number. */
+    /** Returns the points on a scale that ends at {@code most}, with its decimal sign; unscaled without one. */
     private static String points(Grade grade, Lab lab, String most) {
-        boolean comma = most.contains(",") && !most.contains(".");
-        BigDecimal scale = BigDecimal.valueOf(lab.points());
-        if (most.strip().matches("\\d{1,6}([.,]\\d{1,6})?")) {
-            scale = new BigDecimal(most.strip().replace(',', '.'));
-        }
+        BigDecimal scale = most == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(most.replace(',', '.'));
         String points = grade.finalPoints(scale, lab.points());
-        return comma ? points.replace('.', ',') : points;
+        return most != null && most.contains(",") ? points.replace('.', ',') : points;
     }
 
     /** Appends the remark to the teacher's comment. */
@@ -189,14 +205,15 @@ final class GradeSheet {
         return teachers.isBlank() ? remark : remark.isEmpty() ? teachers : teachers + "\n" + remark;
     }
 
-    /** Returns the most points of the column, from the row that tells them; empty if there is none. */
+    /** Returns the most points of the column, from the row that tells them; null if there is none. */
     private String mostOfAll() {
         return students().stream()
                 .filter(row -> row.subList(0, points).stream()
                         .anyMatch(cell -> MOST_ROW.matcher(cell.strip()).matches()))
-                .map(row -> row.get(points))
+                .map(row -> row.get(points).strip())
+                .filter(most -> !most.isEmpty())
                 .findFirst()
-                .orElse("");
+                .orElse(null);
     }
 
     /** Returns the index of the first column with such a name; -1 if there is none. */

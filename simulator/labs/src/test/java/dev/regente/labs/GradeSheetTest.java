@@ -25,6 +25,8 @@ class GradeSheetTest {
     @TempDir
     Path directory;
 
+    private String outOf;
+
     /** A grade of the ring lab without the points of one test; 0 for none. */
     private static Grade grade(String id, int lost, int penalty) {
         return grade(id, "Ana", lost, penalty);
@@ -42,7 +44,7 @@ class GradeSheetTest {
         Path file = directory.resolve("sheet.csv");
         Files.write(file, sheet.getBytes(Charset.forName("windows-1252")));
         Path filled = directory.resolve("filled.csv");
-        GradeSheet.read(file, column, WORDS).fill(filled, Course.lab("ring"), List.of(grades));
+        GradeSheet.read(file, column, outOf, WORDS).fill(filled, Course.lab("ring"), List.of(grades));
         return PlainText.decode(Files.readAllBytes(filled)).replace("\r\n", "\n");
     }
 
@@ -101,6 +103,24 @@ class GradeSheetTest {
         assertThat(fill(sheet.formatted(""), "Lab 1", grade("7", 0, 50))).isEqualTo(sheet.formatted("2.5"));
         assertThatThrownBy(() -> fill(sheet.formatted(""), "Lab 2", grade("7", 0, 0)))
                 .hasMessageContaining("Lab 2");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {
+                "ID;Nota;Nota máxima|7;%s;10 pontos",
+                "ID;Nota;Nota máxima|7;%s;1.000,00",
+                "ID;Nota;Nota máxima|7;%s;",
+                "ID;Nota;Nota máxima|7;%s;0",
+                "Student,ID,Grade|Points Possible,,(read only)|Ana,7,%s"
+            })
+    void unreadableMaximumIsAQuestionThatAnOptionAnswers(String sheet) throws IOException {
+        String text = sheet.replace('|', '\n') + "\n";
+        assertThatThrownBy(() -> fill(text.formatted(""), null, grade("7", 0, 50)))
+                .hasMessageContainingAll("Qual é a nota máxima", "--out-of");
+        outOf = "20";
+        assertThat(fill(text.formatted(""), null, grade("7", 0, 50))).isEqualTo(text.formatted("10"));
     }
 
     /** Ana has all points and Bia 90 %: {@code |} ends a line, and the marks are in their places. */

@@ -185,7 +185,7 @@ class HandedInFilesTest {
             Path file = directory.resolve("sheet.csv");
             Files.writeString(file, sheet);
             Files.setLastModifiedTime(file, FileTime.from(DEADLINE.plus(Duration.ofDays(2))));
-            dates = GradeSheet.read(file, null, WORDS);
+            dates = GradeSheet.read(file, null, null, WORDS);
         }
         List<Submission> all = Submission.in(folder, directory);
         SubmissionTimes times = SubmissionTimes.of(all, dates);
