@@ -9,13 +9,17 @@ import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.view.LiveServer;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -418,6 +422,20 @@ class PlaygroundIT {
         assertThat((String) browser.ask("Sharing.link({})"))
                 .as("a link from a saved page leads to the published one")
                 .startsWith("https://me.example/elections/#");
+    }
+
+    @Test
+    void linkThatUnpacksToAGigabyteIsRefused() throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            byte[] megabyte = " ".repeat(1_000_000).getBytes(StandardCharsets.US_ASCII);
+            for (int i = 0; i < 1000; i++) {
+                out.write(megabyte);
+            }
+        }
+        String link = Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
+        browser.open(page() + "?lang=en#" + link);
+        browser.awaitText("#loading", "more than 20 MB");
     }
 
     /** A window must not choose from a state that it has not seen. */

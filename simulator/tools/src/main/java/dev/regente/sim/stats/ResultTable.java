@@ -7,11 +7,14 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table that can be written as CSV, JSON Lines, Markdown or LaTeX. Values are texts, integers, fractions or null. */
 public final class ResultTable {
     private static final ObjectMapper JSON = new ObjectMapper();
+    private static final Pattern FORMULA = Pattern.compile("\\s*+[=+\\-@]|[\\t\\r]");
+    private static final Pattern NUMBER = Pattern.compile("[-+]([0-9.]++([eE][-+]?[0-9]++)?%?|Infinity)?");
 
     private final List<String> columns;
     private final List<List<Object>> rows = new ArrayList<>();
@@ -67,13 +70,16 @@ public final class ResultTable {
         return csv(columns) + rows.stream().map(ResultTable::csv).collect(Collectors.joining());
     }
 
-    /** Returns one line of CSV, with its line feed. */
+    /** Returns one line of CSV, with its line feed. Text that a spreadsheet would take for a formula gets an apostrophe. */
     public static String csv(List<?> values) {
         return values.stream().map(ResultTable::quoted).collect(Collectors.joining(",", "", "\n"));
     }
 
     private static String quoted(Object value) {
         String text = text(value);
+        if (FORMULA.matcher(text).lookingAt() && !NUMBER.matcher(text).matches()) {
+            text = "'" + text;
+        }
         boolean plain = text.chars().noneMatch(c -> c == ',' || c == '"' || c == '\n' || c == '\r');
         return plain ? text : '"' + text.replace("\"", "\"\"") + '"';
     }

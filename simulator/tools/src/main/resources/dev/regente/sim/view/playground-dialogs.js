@@ -59,7 +59,7 @@ class PlaygroundDialogs {
     area.spellcheck = false;
     told.setAttribute("role", "alert");
     this.button(row, words.open, async () => {
-      try { open(await Sharing.read(area.value)); } catch { told.textContent = words.unreadable; }
+      try { open(await Sharing.read(area.value)); } catch (error) { told.textContent = error instanceof RangeError ? error.message : words.unreadable; }
     }).id = "open";
     const file = Inspector.el("input");
     file.type = "file";

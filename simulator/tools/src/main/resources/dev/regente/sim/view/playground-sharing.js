@@ -23,7 +23,21 @@ const Sharing = {
     return file.text();
   },
 
-  async through(bytes, stream) { return new Uint8Array(await new Response(new Blob([bytes]).stream().pipeThrough(stream)).arrayBuffer()); },
+  /** The most bytes of a run in a link, which anybody can make: a small one may unpack to gigabytes. */
+  LONGEST_RUN: 20e6,
+
+  /** Packs or unpacks bytes. The stream gets small pieces, because it turns each into a whole before we see its size. */
+  async through(bytes, stream) {
+    let fed = 0, size = 0;
+    const pieces = new ReadableStream({pull(to) { if (fed < bytes.length) to.enqueue(bytes.subarray(fed, fed += 4096)); else to.close(); }});
+    const limit = new TransformStream({transform(piece, to) {
+      if ((size += piece.length) > Sharing.LONGEST_RUN) throw new RangeError(Words.fill(Words.get("playground").tooLong, [Sharing.LONGEST_RUN / 1e6]));
+      to.enqueue(piece);
+    }});
+    const reader = pieces.pipeThrough(stream).pipeThrough(limit).getReader(), all = [];
+    for (let next = await reader.read(); !next.done; next = await reader.read()) all.push(next.value);
+    return new Uint8Array(await new Blob(all).arrayBuffer());
+  },
 
   /** Returns the address of this page; of one that was saved as a file, where it is published, if it says so. */
   address() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -79,5 +80,11 @@ class StatisticsTest {
         assertThat(table.withColumn("regente", null)).isSameAs(table);
         assertThat(table.withColumn("regente", "0.3.0").csv())
                 .isEqualTo("name,value,regente\n\"a,b\",1.5,0.3.0\nc|d,,0.3.0\n");
+    }
+
+    @Test
+    void textInCsvIsNoFormulaAndNumbersStayNumbers() {
+        assertThat(ResultTable.csv(List.of("=1+1", "+A1", "-2+3", "@x", " =1", "=A(1,2)", -1.5, "-3", "-1e-3", "a=b")))
+                .isEqualTo("'=1+1,'+A1,'-2+3,'@x,' =1,\"'=A(1,2)\",-1.5,-3,-1e-3,a=b\n");
     }
 }
