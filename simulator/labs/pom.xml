@@ -126,6 +126,10 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer-junit</artifactId>
+        </dependency>
+        <dependency>
           <groupId>dev.regente</groupId>
           <artifactId>test-support</artifactId>
         </dependency>

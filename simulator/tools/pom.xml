@@ -80,6 +80,10 @@
       </activation>
       <dependencies>
         <dependency>
+          <groupId>com.code-intelligence</groupId>
+          <artifactId>jazzer-junit</artifactId>
+        </dependency>
+        <dependency>
           <groupId>dev.regente</groupId>
           <artifactId>page-testing</artifactId>
         </dependency>

@@ -32,9 +32,9 @@ class FrameFuzzTest {
     private static final ElectionCodec CODEC = new ElectionCodec();
 
     /** A frame that one node sends to another: its channel and payload. */
-    private record Real(int channel, List<Byte> payload) {}
+    record Real(int channel, List<Byte> payload) {}
 
-    private static List<Real> conversation() {
+    static List<Real> conversation() {
         List<Real> all = new ArrayList<>();
         Hello hello = new Hello(
                 Frames.PROTOCOL_VERSION,
@@ -64,7 +64,7 @@ class FrameFuzzTest {
         return new Real(channel, boxed);
     }
 
-    private static byte[] bytes(List<Byte> boxed) {
+    static byte[] bytes(List<Byte> boxed) {
         byte[] bytes = new byte[boxed.size()];
         for (int i = 0; i < bytes.length; i++) {
             bytes[i] = boxed.get(i);
@@ -72,7 +72,7 @@ class FrameFuzzTest {
         return bytes;
     }
 
-    private static byte[] stream(List<Real> frames) throws IOException {
+    static byte[] stream(List<Real> frames) throws IOException {
         Frames.Queue queue = new Frames.Queue(1 << 20);
         frames.forEach(frame -> queue.add(frame.channel(), bytes(frame.payload())));
         ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -81,7 +81,7 @@ class FrameFuzzTest {
     }
 
     /** The frames that are accepted before the stream ends or the connection would be closed. */
-    private static List<Real> readFrames(byte[] stream) {
+    static List<Real> readFrames(byte[] stream) {
         List<Real> frames = new ArrayList<>();
         Frames.Reader reader = new Frames.Reader(MAX_FRAME);
         try (ReadableByteChannel in = Channels.newChannel(new ByteArrayInputStream(stream))) {
@@ -102,7 +102,7 @@ class FrameFuzzTest {
     }
 
     /** The message that a kernel would receive, or null if it is dropped. */
-    private static ElectionMessage decode(byte[] payload) {
+    static ElectionMessage decode(byte[] payload) {
         try {
             return CODEC.decode(payload);
         } catch (MalformedMessage e) {
@@ -110,7 +110,7 @@ class FrameFuzzTest {
         }
     }
 
-    private static void decodeControl(byte[] payload) {
+    static void decodeControl(byte[] payload) {
         try {
             ByteReader in = new ByteReader(payload);
             if (in.u8() == Control.HELLO) {

@@ -1,0 +1,42 @@
+# Checks that take too long for each change: sweeps, searches, larger models and fuzzing
+name: long
+
+on:
+  schedule:
+    - cron: '43 2 * * 6'
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  check:
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - name: sweeps
+            command: .ci/install && mvn -B -ntp verify -Pthorough -Dregente.long=true -Dregente.test.jvm=-XX:+UseSerialGC
+          - name: fuzzing
+            command: .ci/fuzz 600
+    name: ${{ matrix.name }}
+    runs-on: ubuntu-latest
+    timeout-minutes: 350
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: '17'
+          cache: maven
+      - run: ${{ matrix.command }}
+      - if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: failures-${{ matrix.name }}
+          path: |
+            **/target/surefire-reports/*.txt
+            **/target/regente-failures/
+            **/crash-*
+            **/timeout-*
+            **/oom-*
