@@ -69,6 +69,12 @@ public final class ImportCommand extends SalesAction.Change {
 
         @Option(names = "--all", description = "Record also lines that look like sales already there.")
         private boolean all;
+
+        @Option(
+                names = "--by-id",
+                description =
+                        "For a CSV file that export wrote: record the sales whose ids are not there, and no others.")
+        private boolean byId;
     }
 
     @ArgGroup
@@ -112,12 +118,22 @@ public final class ImportCommand extends SalesAction.Change {
     private final List<BadLine> bad = new ArrayList<>();
     private FileSummary summary;
     private Importer importer;
+    private ImportById byId;
 
     /** The id of the voided import with this file's sales, or null. */
     private String restorableImport;
 
     @Override
     protected void run() throws SalesException {
+        if (repeated.byId) {
+            if (rejects != null || store != null || seller != null || sheet != null || encoding != null) {
+                throw usageError(
+                        "--by-id reads the file as export wrote it: give no option but --dry-run and --skip-bad");
+            }
+            byId = new ImportById(this, file);
+            byId.run(dryRun, skipBad);
+            return;
+        }
         SalesClient client = options().loggedInClient();
         Catalog catalog = Catalog.of(client.stores(), client.session().manager() ? client.sellers() : List.of());
         SalesFile sales = check(client, catalog);
@@ -315,6 +331,10 @@ public final class ImportCommand extends SalesAction.Change {
 
     @Override
     void addDetails(ObjectNode problem) {
+        if (byId != null) {
+            byId.addDetails(problem);
+            return;
+        }
         problem.put("recorded", importer == null ? 0 : importer.recorded());
         problem.put("repeated", importer == null ? 0 : importer.repeated());
         if (summary != null) {

@@ -59,6 +59,8 @@ public final class SalesException extends Exception {
         TAKEN_BACK,
         /** An import stopped early. Arguments: the number of recorded sales, the reason. */
         IMPORT_STOPPED,
+        /** A merge by id has recorded all but some lines. Arguments: their number. */
+        LINES_DIFFER,
         /** The caller's thread was interrupted. */
         INTERRUPTED
     }

@@ -1,0 +1,108 @@
+package dev.regente.sales.client.controller;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.client.model.Merge;
+import dev.regente.sales.client.model.Outcome;
+import dev.regente.sales.client.model.SalesException;
+import dev.regente.sales.file.BadLine;
+import dev.regente.sales.file.ExportedSales;
+import dev.regente.sales.file.SafeText;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code regente sales import --by-id}: brings back the sales of an export that the servers lack. */
+final class ImportById {
+    private static final int MAX_IN_JSON = 10_000;
+
+    private final SalesAction command;
+    private final Path file;
+    private final List<BadLine> differences = new ArrayList<>();
+    private int differenceCount;
+    private Merge merge;
+
+    ImportById(SalesAction command, Path file) {
+        this.command = command;
+        this.file = file;
+    }
+
+    /** @param skipBad whether to succeed although some lines differ */
+    void run(boolean dryRun, boolean skipBad) throws SalesException {
+        String name = SafeText.of(String.valueOf(file.getFileName()));
+        merge = new Merge(command.options().loggedInClient(), name, dryRun, this::show);
+        try {
+            checkFormat();
+            mergeAll();
+        } catch (ExportedSales.NotAnExport e) {
+            throw SalesException.notDone(
+                    SalesException.Kind.FILE, file.toString(), command.texts().text("merge.no-export", e.line()));
+        } catch (IOException e) {
+            throw SalesException.unusableFile(file, e);
+        }
+        String counts = command.texts()
+                .text(
+                        dryRun ? "merge.dry-run" : "import.done",
+                        merge.recorded(),
+                        merge.present(),
+                        merge.voided() + differenceCount);
+        if (differenceCount > 0 && !skipBad) {
+            SalesAction.printLine(command.err(), counts);
+            throw SalesException.notDone(SalesException.Kind.LINES_DIFFER, String.valueOf(differenceCount));
+        }
+        ObjectNode result = SalesAction.object();
+        addDetails(result);
+        command.print(result, counts);
+    }
+
+    /** Reads the whole file, so that nothing of a damaged one is recorded. */
+    private void checkFormat() throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IOException(command.texts().text("merge.no-file"));
+        }
+        try (ExportedSales sales = new ExportedSales(file)) {
+            while (sales.next().isPresent()) {
+                // a line that no export contains throws
+            }
+        }
+    }
+
+    private void mergeAll() throws IOException, SalesException {
+        try (ExportedSales sales = new ExportedSales(file)) {
+            for (Optional<ExportedSales.Entry> each = sales.next(); each.isPresent(); each = sales.next()) {
+                merge.add(each.get());
+            }
+            merge.flush();
+        } catch (SalesException e) {
+            throw new SalesException(
+                    SalesException.Kind.IMPORT_STOPPED,
+                    merge.recorded() > 0 ? Outcome.UNKNOWN : e.outcome(),
+                    e.status(),
+                    String.valueOf(merge.recorded()),
+                    command.texts().reason(e));
+        }
+    }
+
+    private void show(BadLine line) {
+        if (differenceCount++ < MAX_IN_JSON) {
+            differences.add(line);
+        }
+        String why = line.value() + ": " + SafeText.of(command.texts().problem(line.reason(), line.detail()));
+        SalesAction.printLine(command.err(), command.texts().text("import.line", line.line(), why));
+    }
+
+    /** Adds the counts and the lines that differ, under the names that other imports use. */
+    void addDetails(ObjectNode result) {
+        result.put("recorded", merge == null ? 0 : merge.recorded());
+        result.put("repeated", merge == null ? 0 : merge.present());
+        ArrayNode lines = result.putArray("bad");
+        differences.forEach(line -> lines.addObject()
+                .put("line", line.line())
+                .put("id", line.value())
+                .put("reason", line.reason())
+                .put("detail", line.detail()));
+    }
+}

@@ -1,0 +1,148 @@
+package dev.regente.sales.file;
+
+import java.io.BufferedReader;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads a CSV file as the client or the server exports it for programs. It guesses nothing, unlike {@link SalesFile}: each line is one
+ * sale with the id that the servers gave it, and any other file is refused.
+ */
+public final class ExportedSales implements Closeable {
+    private static final List<String> REQUIRED = List.of("id", "date", "store", "seller", "amount", "voided");
+    private static final Pattern FIELD = Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(,|\\z)");
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
+    /** Several times the longest line of an export. */
+    private static final int MAX_LINE = 8192;
+
+    /** One line of the file. */
+    public record Entry(SalesFile.Row sale, boolean voided) {}
+
+    /** Thrown for a line that no export contains. */
+    public static final class NotAnExport extends IOException {
+        private static final long serialVersionUID = 1L;
+        private final int line;
+
+        NotAnExport(int line) {
+            super("line " + line + " is not that of an export");
+            this.line = line;
+        }
+
+        /** Returns the number of the line, from one. */
+        public int line() {
+            return line;
+        }
+    }
+
+    private final BufferedReader in;
+    private List<String> columns = List.of();
+    private int line;
+
+    /** Opens the file. */
+    public ExportedSales(Path file) throws IOException {
+        in = Files.newBufferedReader(file);
+    }
+
+    /** Returns the next sale; empty at the end of the file. */
+    public Optional<Entry> next() throws IOException {
+        if (line == 0) {
+            columns = split(nextLine().orElse("").replace("\uFEFF", ""));
+            require(columns.containsAll(REQUIRED));
+        }
+        Optional<String> text = nextLine();
+        return text.isEmpty() ? Optional.empty() : Optional.of(parse(text.get()));
+    }
+
+    /** Returns the next line that is not empty. */
+    private Optional<String> nextLine() throws IOException {
+        StringBuilder text = new StringBuilder();
+        line++;
+        try {
+            for (int c = in.read(); c >= 0 && (c != '\n' || text.isEmpty()); c = in.read()) {
+                if (c == '\n') {
+                    line++;
+                } else if (c != '\r') {
+                    require(text.length() < MAX_LINE);
+                    text.append((char) c);
+                }
+            }
+        } catch (CharacterCodingException e) {
+            throw new NotAnExport(line);
+        }
+        return text.isEmpty() ? Optional.empty() : Optional.of(text.toString());
+    }
+
+    private List<String> split(String text) throws NotAnExport {
+        List<String> fields = new ArrayList<>();
+        Matcher field = FIELD.matcher(text);
+        do {
+            require(field.find());
+            String plain =
+                    field.group(1) == null ? field.group(2) : field.group(1).replace("\"\"", "\"");
+            fields.add(CsvLine.unescape(plain, false));
+        } while (!field.group(3).isEmpty());
+        return fields;
+    }
+
+    private Entry parse(String text) throws NotAnExport {
+        List<String> fields = split(text);
+        require(fields.size() == columns.size());
+        Map<String, String> cells = new HashMap<>();
+        for (int i = 0; i < fields.size(); i++) {
+            if (!fields.get(i).isEmpty()) {
+                cells.put(columns.get(i), fields.get(i));
+            }
+        }
+        require(cells.keySet().containsAll(REQUIRED));
+        String amount = cells.get("amount");
+        require(ID.matcher(cells.get("id")).matches()
+                && amount.matches("-?[0-9]+\\.[0-9]{2}")
+                && cells.get("voided").matches("yes|no")
+                && isDate(cells.get("date")));
+        SalesFile.Row sale = new SalesFile.Row(
+                line,
+                cells.get("id"),
+                cells.get("store"),
+                amount,
+                cells.get("date"),
+                cells.get("seller"),
+                cells.get("product"),
+                cells.get("note"),
+                text,
+                new SaleDetails(
+                        amount.startsWith("-"), cells.get("original"), cells.get("payment"), cells.get("customer")));
+        return new Entry(sale, cells.get("voided").equals("yes"));
+    }
+
+    private static boolean isDate(String text) {
+        try {
+            return LocalDate.parse(text).toString().equals(text);
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    private void require(boolean holds) throws NotAnExport {
+        if (!holds) {
+            throw new NotAnExport(line);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}
