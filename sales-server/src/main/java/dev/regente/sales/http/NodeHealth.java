@@ -13,6 +13,11 @@ public interface NodeHealth {
         return Optional.empty();
     }
 
+    /** Returns why the log of this node cannot stand in for that of another: it is new, old or far behind. Empty if it can. */
+    default Optional<String> whyLogIsUnfit() {
+        return Optional.empty();
+    }
+
     /** Returns the time at which the certificate expires that this node shows to the other nodes; empty without one. */
     default Optional<Instant> nodeCertificateEnd() {
         return Optional.empty();

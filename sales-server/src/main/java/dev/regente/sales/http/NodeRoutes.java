@@ -136,7 +136,10 @@ final class NodeRoutes {
         }
     }
 
-    /** A node is ready if its rehearsal is over and it can answer requests or knows the node that can. */
+    /**
+     * A node is ready if it has started, can answer requests or knows the node that can, and counts towards a majority. A rolling update
+     * stops the next node then.
+     */
     void ready(Exchange exchange) {
         ClusterStatus status = log.status();
         String detail = health.failure().orElse("");
@@ -149,11 +152,23 @@ final class NodeRoutes {
         if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
             detail = "no coordinator is known";
         }
+        if (detail.isEmpty() && !status.serving() && !isObserver(status)) {
+            detail = health.whyMute()
+                    .or(health::whyLogIsUnfit)
+                    .or(() -> status.ageMillis().isEmpty() ? Optional.of("it has not caught up") : Optional.empty())
+                    .map(why -> "the node does not count towards a majority yet: " + why)
+                    .orElse("");
+        }
         ObjectNode answer = Json.object().put("ready", detail.isEmpty());
         if (!detail.isEmpty()) {
             answer.put("detail", detail);
         }
         exchange.answer(detail.isEmpty() ? 200 : 503, answer);
+    }
+
+    private static boolean isObserver(ClusterStatus status) {
+        return status.nodes().stream()
+                .anyMatch(node -> node.id().equals(status.self()) && node.role().equals("observer"));
     }
 
     void metrics(Exchange exchange) {

@@ -48,6 +48,12 @@ public final class NodeSettings {
     private String peers;
 
     @Option(
+            names = "--bind",
+            paramLabel = "HOST:PORT",
+            description = "Where to listen for the other nodes, if not at this node's address in --peers.")
+    private String bind;
+
+    @Option(
             names = "--http",
             paramLabel = "HOST:PORT",
             converter = HttpAddress.class,
@@ -397,6 +403,9 @@ public final class NodeSettings {
                 .data(data);
         timing.describe(builder);
         security.describe(builder);
+        if (bind != null) {
+            builder.bind(bind);
+        }
         return builder;
     }
 

@@ -201,6 +201,7 @@ public final class SalesNode implements AutoCloseable {
         runningElection = election;
         parts.push(election);
         log.started();
+        whyMute = election.whyMute();
         housekeeping = new Housekeeping(
                 data,
                 log,
@@ -227,6 +228,11 @@ public final class SalesNode implements AutoCloseable {
             @Override
             public Optional<String> whyMute() {
                 return whyMute;
+            }
+
+            @Override
+            public Optional<String> whyLogIsUnfit() {
+                return Optional.of(operatorLog.ineligibleReason()).filter(why -> !why.isEmpty());
             }
 
             @Override
