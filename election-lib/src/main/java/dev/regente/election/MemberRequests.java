@@ -231,7 +231,7 @@ final class MemberRequests {
                             each.role() == Roster.Role.VOTER && !each.id().equals(id))) {
                 return "refused " + id + " is the only node that may lead";
             }
-            ask.accept(new ElectionAsk.HandOff(null));
+            ask.accept(new ElectionAsk.OfferHandOff());
             return "wait " + id + " leads, and hands the lead over first";
         }
         members.removeIf(each -> each.id().equals(id));

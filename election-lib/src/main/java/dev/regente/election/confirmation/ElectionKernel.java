@@ -331,6 +331,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {
             handOffs.handOffOnRequest(handOff.target());
+        } else if (ask instanceof ElectionAsk.OfferHandOff) {
+            handOffs.offer();
         } else if (ask instanceof ElectionAsk.DeclineHandOff declined) {
             handOffs.decline(declined.target(), declined.reason());
         } else if (ask instanceof ElectionAsk.StepDown stepDown) {

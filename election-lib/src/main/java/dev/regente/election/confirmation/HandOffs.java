@@ -51,12 +51,26 @@ final class HandOffs {
         if (why != null) {
             node.explain("keeps-the-lead", "asked-by", from, "reason", why);
             node.send(from, new HandOffDeclined(boot, request.term(), why));
-        } else if (node.settings().drains()) {
-            leader.setHandOffTarget(from);
-            node.startTimer(DRAIN, DRAIN_TIMEOUTS * node.settings().timeoutNanos());
-            node.publish(new ElectionNotice.HandOffWanted(from, leader.token()));
         } else {
-            handOff(from);
+            askOrHandOff(from);
+        }
+    }
+
+    /** Hands the lead to the best follower, unless there is none or the application is being asked already. */
+    void offer() {
+        NodeId target = bestFollower();
+        if (target != null) {
+            askOrHandOff(target);
+        }
+    }
+
+    private void askOrHandOff(NodeId target) {
+        if (node.settings().drains()) {
+            leader.setHandOffTarget(target);
+            node.startTimer(DRAIN, DRAIN_TIMEOUTS * node.settings().timeoutNanos());
+            node.publish(new ElectionNotice.HandOffWanted(target, leader.token()));
+        } else {
+            handOff(target);
         }
     }
 

@@ -16,6 +16,9 @@ public sealed interface ElectionAsk extends Ask {
      */
     record HandOff(NodeId target) implements ElectionAsk {}
 
+    /** Hands the lead to the best follower on behalf of an operator. An application that wants to be asked is asked first. */
+    record OfferHandOff() implements ElectionAsk {}
+
     /** Declines {@link ElectionNotice.HandOffWanted}. */
     record DeclineHandOff(NodeId target, String reason) implements ElectionAsk {}
 

@@ -103,6 +103,7 @@ public final class KnownRecords implements RecordReader {
         add(ElectionNotice.MembersChanged.class, r -> values(r.configuration(), r.isFirstDisk()));
         add(ElectionNotice.ChangeEnded.class, r -> values(r.refused()));
         add(ElectionAsk.HandOff.class, r -> values(r.target()));
+        add(ElectionAsk.OfferHandOff.class, r -> values());
         add(ElectionAsk.DeclineHandOff.class, r -> values(r.target(), r.reason()));
         add(ElectionAsk.StepDown.class, r -> values(r.forNanos(), r.reason()));
         add(ElectionAsk.Eligible.class, r -> values(r.eligible(), r.reason()));
