@@ -202,6 +202,10 @@
           <artifactId>page-testing</artifactId>
         </dependency>
         <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+        <dependency>
           <!-- the boundaries of all modules are checked here, so all are built before -->
           <groupId>dev.regente</groupId>
           <artifactId>election-micrometer</artifactId>

@@ -6,17 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -32,13 +27,18 @@ final class LedProcess {
     static final Duration MARGIN = Duration.ofMillis(200);
 
     /** How often the lead is looked at: it can end early, by a higher term. */
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long LOOK_MILLIS = 50;
+
+    /** Descendants are noted once a second, because that reads the list of all processes. */
+    private static final int LOOKS_PER_SEARCH = 20;
 
     private final List<String> command;
     private final Map<String, String> environment;
     private final Duration grace;
     private final Consumer<String> log;
+    private final ProgramProcesses.Wrappers wrappers;
     private volatile boolean closed;
+    private volatile boolean transferWanted;
 
     /**
      * Creates the description of a program without starting it.
@@ -47,75 +47,85 @@ final class LedProcess {
      * @param grace the time between the request to end and the kill
      * @param log receives a line for each start and end
      */
-    LedProcess(List<String> command, Map<String, String> environment, Duration grace, Consumer<String> log) {
+    LedProcess(
+            List<String> command,
+            Map<String, String> environment,
+            Duration grace,
+            ProgramProcesses.Wrappers wrappers,
+            Consumer<String> log) {
         this.command = List.copyOf(command);
         this.environment = Map.copyOf(environment);
         this.grace = grace;
+        this.wrappers = wrappers;
         this.log = log;
     }
 
     /** Whether the lead lasts long enough to start the program, or to let it run. */
     boolean mayRun(Lead lead) {
-        return !closed && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
+        return !closed && !transferWanted && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
     }
 
     /**
-     * Starts the program and waits until it has ended. The thread must live on until then: the system takes its end for
-     * the end of this process.
+     * Starts the program and waits until all of its processes have exited. The thread must live on until then: the
+     * system takes its end for the end of this process.
      *
-     * @return the program's exit status, or empty if it was ended because the lead was about to end
+     * @return the exit status of the main process, or empty if it was stopped
      */
     OptionalInt run(Lead lead) throws IOException, InterruptedException {
-        ProcessBuilder builder = new ProcessBuilder(withDeathSignal()).inheritIO();
-        builder.environment().putAll(environment);
-        builder.environment().put("REGENTE_TOKEN", Long.toString(lead.token()));
-        Process process = builder.start();
+        Map<String, String> variables = new HashMap<>(environment);
+        variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
+        ProgramProcesses program = new ProgramProcesses(command, variables, wrappers);
+        Process main = program.main();
         log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
-                + process.pid());
-        while (mayRun(lead)) {
-            if (process.waitFor(LOOK_NANOS, TimeUnit.NANOSECONDS)) {
-                log.accept(command.get(0) + " ended with status " + process.exitValue());
-                return OptionalInt.of(process.exitValue());
+                + main.pid());
+        for (long look = 0; mayRun(lead); look++) {
+            if (main.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                log.accept(command.get(0) + " ended with status " + main.exitValue());
+                stop(program, lead);
+                return OptionalInt.of(main.exitValue());
+            }
+            if (look % LOOKS_PER_SEARCH == 0) {
+                program.noteDescendants();
             }
         }
-        end(process.toHandle(), lead);
+        String why =
+                closed ? "this node ends" : transferWanted ? "another node is to lead" : "the lead is about to end";
+        log.accept(why + ": ending " + command.get(0));
+        stop(program, lead);
         return OptionalInt.empty();
     }
 
-    private void end(ProcessHandle process, Lead lead) throws InterruptedException {
-        log.accept((closed ? "this node ends" : "the lead is about to end") + ": ending " + command.get(0));
-        Set<ProcessHandle> all = new LinkedHashSet<>();
-        addTree(process, all);
-        all.forEach(ProcessHandle::destroy);
+    /** Processes that start during the grace time get no SIGTERM: they may be part of the program's clean-up. */
+    private void stop(ProgramProcesses program, Lead lead) throws InterruptedException {
+        List<ProcessHandle> running = program.running();
+        running.forEach(ProcessHandle::destroy);
         long end = System.nanoTime() + grace.toNanos();
-        while (!awaitEnd(all) && System.nanoTime() < end && lead.remaining().compareTo(MARGIN) > 0) {
-            // the lead may end earlier than it seemed a moment ago, or last longer
+        // the lead may end earlier than it seemed a moment ago, or last longer
+        while (!running.isEmpty()
+                && System.nanoTime() - end < 0
+                && lead.remaining().compareTo(MARGIN) > 0) {
+            awaitExit(running.get(0));
+            running = program.running();
         }
-        addTree(process, all);
-        List<ProcessHandle> alive = all.stream().filter(ProcessHandle::isAlive).toList();
-        if (!alive.isEmpty()) {
-            log.accept(command.get(0) + " did not end in time: killed");
-            alive.forEach(ProcessHandle::destroyForcibly);
-        }
-        alive.forEach(each -> each.onExit().join());
-    }
-
-    /** Waits a moment, and returns whether all processes have ended. */
-    private static boolean awaitEnd(Set<ProcessHandle> all) throws InterruptedException {
-        try {
-            CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit).toArray(CompletableFuture[]::new))
-                    .get(LOOK_NANOS, TimeUnit.NANOSECONDS);
-            return true;
-        } catch (TimeoutException e) {
-            return false;
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(e);
+        for (long look = 0; !running.isEmpty(); look++) {
+            running.forEach(ProcessHandle::destroyForcibly);
+            if (look == 0) {
+                log.accept(command.get(0) + " did not end in time: killed");
+            } else {
+                awaitExit(running.get(0));
+            }
+            if (look == LOOKS_PER_SEARCH) {
+                log.accept("waiting for the processes " + running + ", which SIGKILL has not stopped");
+            }
+            running = program.running();
         }
     }
 
-    private static void addTree(ProcessHandle process, Set<ProcessHandle> all) {
-        all.add(process);
-        process.descendants().forEach(all::add);
+    /** Waits until the process has exited, but only until the next look. */
+    private static void awaitExit(ProcessHandle process) {
+        process.onExit()
+                .completeOnTimeout(process, LOOK_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
     }
 
     /** Ends the program soon, as at the end of a lead, and starts it no more. {@link #run} returns after that. */
@@ -127,18 +137,13 @@ final class LedProcess {
         return closed;
     }
 
-    private List<String> withDeathSignal() {
-        Optional<Path> setpriv = isLinux() ? find("setpriv") : Optional.empty();
-        if (setpriv.isEmpty()) {
-            return command;
-        }
-        List<String> words = new ArrayList<>(List.of(setpriv.get().toString(), "--pdeathsig", "KILL", "--"));
-        words.addAll(command);
-        return words;
+    /** Sets whether another node is to lead. The program is then stopped as by {@link #close}, and not started meanwhile. */
+    void setTransferWanted(boolean wanted) {
+        transferWanted = wanted;
     }
 
-    private static boolean isLinux() {
-        return System.getProperty("os.name").startsWith("Linux");
+    boolean isTransferWanted() {
+        return transferWanted;
     }
 
     /** Finds a program by its path, or by its name in {@code PATH}. */

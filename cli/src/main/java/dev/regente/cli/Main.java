@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
 
@@ -149,17 +150,19 @@ public final class Main {
         };
     }
 
-    private static int dispatch(String name, String[] rest, PrintStream err) {
+    private static int dispatch(String name, String[] typed, PrintStream err) {
         for (Command command : COMMANDS) {
             if (command.name().equals(name)) {
+                String[] rest;
                 try {
-                    Object instance = asksMembers(name, rest) ? new MembersCommand(name) : instance(command);
-                    CommandLine line = name.equals("sim") ? simulator(instance, rest) : new CommandLine(instance);
-                    return configure(line, "regente " + name).execute(rest);
-                } catch (CommandLine.InitializationException e) { // a file of options, given as @FILE
-                    err.println("regente " + name + ": " + describe(e) + ": may this user read it?");
+                    rest = OptionsFiles.expand(typed);
+                } catch (IllegalArgumentException e) {
+                    err.println("regente " + name + ": " + describe(e));
                     return ExitCode.USAGE;
                 }
+                Object instance = asksMembers(name, rest) ? new MembersCommand(name) : instance(command);
+                CommandLine line = name.equals("sim") ? simulator(instance, rest) : new CommandLine(instance);
+                return configure(line, "regente " + name).execute(rest);
             }
         }
         err.println("regente: no command is named " + name + "; regente --help lists them");
@@ -198,13 +201,14 @@ public final class Main {
     private static CommandLine configure(CommandLine line, String name) {
         withVersion(line);
         return line.setCommandName(name)
+                .setExpandAtFiles(false) // see OptionsFiles
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setParameterExceptionHandler((e, args) -> {
                     CommandLine failed = e.getCommandLine();
                     String full = failed.getCommandSpec().qualifiedName();
                     failed.getErr()
-                            .println(full + ": " + missingOptionsFile(e).orElse(oneLine(e.getMessage())) + "; " + full
-                                    + " --help explains");
+                            .println(full + ": " + missingOptionsFile(e, args).orElse(oneLine(e.getMessage())) + "; "
+                                    + full + " --help explains");
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, failed, parsed) -> {
@@ -215,13 +219,13 @@ public final class Main {
     }
 
     /** An argument {@code @FILE} stands for the options in that file. Without the file it is an argument that nobody knows. */
-    private static Optional<String> missingOptionsFile(CommandLine.ParameterException e) {
-        return e instanceof CommandLine.UnmatchedArgumentException unknown
+    private static Optional<String> missingOptionsFile(CommandLine.ParameterException e, String... args) {
+        Stream<String> suspects = e instanceof CommandLine.UnmatchedArgumentException unknown
                 ? unknown.getUnmatched().stream()
-                        .filter(argument -> argument.startsWith("@"))
-                        .map(argument -> "there is no file of options " + argument.substring(1))
-                        .findFirst()
-                : Optional.empty();
+                : Arrays.stream(args).limit(1);
+        return suspects.filter(argument -> argument.startsWith("@"))
+                .map(argument -> "there is no file of options " + argument.substring(1) + " that this user may read")
+                .findFirst();
     }
 
     private static void withVersion(CommandLine line) {

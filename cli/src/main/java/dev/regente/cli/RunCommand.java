@@ -21,9 +21,8 @@ import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
-import picocli.CommandLine.IDefaultValueProvider;
+import picocli.CommandLine.IModelTransformer;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -35,7 +34,7 @@ import picocli.CommandLine.Spec;
         name = "run",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        defaultValueProvider = RunCommand.LongLease.class,
+        modelTransformer = RunCommand.LongLease.class,
         description = {
             "Runs a program on one of several machines: on the node that leads. Start the same command on all.",
             "The program finds its fencing token in REGENTE_TOKEN. Before the lease ends it gets SIGTERM, then SIGKILL."
@@ -45,8 +44,8 @@ import picocli.CommandLine.Spec;
             "Example, on each of three machines, with its own --id:",
             "  regente run --id 1 --peers 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101 --data data/n1 \\",
             "    --key cluster.key -- python3 worker.py",
-            "Exit codes: that of the program, if it ends by itself; 1 the node had to give up, or cannot start at this",
-            "moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
+            "Exit codes: that of the program, if it exits by itself, but 1 for its 2; 1 the node had to give up, or cannot",
+            "start at this moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
         })
 public final class RunCommand implements Callable<Integer> {
     private static final int HEARTBEATS_IN_LEASE = 3;
@@ -73,10 +72,16 @@ public final class RunCommand implements Callable<Integer> {
     List<String> program;
 
     /** A program needs time to end, which is part of the lease. */
-    static final class LongLease implements IDefaultValueProvider {
+    static final class LongLease implements IModelTransformer {
         @Override
-        public String defaultValue(ArgSpec argument) {
-            return argument instanceof OptionSpec option && option.longestName().equals("--lease") ? "5s" : null;
+        public CommandSpec transform(CommandSpec command) {
+            OptionSpec lease = command.findOption("--lease");
+            return command.remove(lease)
+                    .addOption(lease.toBuilder()
+                            .defaultValue("5s")
+                            .description(
+                                    "After a failure of the leader, no other node starts the program for this long (5s).")
+                            .build());
         }
     }
 
@@ -91,24 +96,32 @@ public final class RunCommand implements Callable<Integer> {
         if (LedProcess.find(program.get(0)).isEmpty()) {
             throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
         }
+        ProgramProcesses.Wrappers wrappers = ProgramProcesses.Wrappers.find();
+        if (!wrappers.setpriv()) {
+            say("without setpriv of util-linux the program goes on if this process is killed");
+        }
         LedProcess led = new LedProcess(
                 program,
                 Map.of("REGENTE_CLUSTER", node.cluster, "REGENTE_NODE", Integer.toString(node.id)),
                 grace,
+                wrappers,
                 this::say);
         String[] halted = new String[1];
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
-            // sticky: a hand-over to a node of higher rank would end the lead without notice
+            // sticky: the return of a node of higher rank is no reason to restart the program
             ElectionBuilder builder = node.describe()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
+                    .asksBeforeHandOff()
                     .onElected(lead -> elected.release())
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.HALTED) {
                             halted[0] = event.reason();
                             led.close();
+                        } else if (event.kind() == ElectionEvent.Kind.HAND_OFF_WANTED) {
+                            led.setTransferWanted(true);
                         }
                     });
             observation.describe(node.id, builder);
@@ -138,6 +151,11 @@ public final class RunCommand implements Callable<Integer> {
     private int runWhileLeading(Election election, Semaphore elected, LedProcess led, String[] halted)
             throws IOException, InterruptedException {
         while (!led.isClosed()) {
+            if (led.isTransferWanted()) {
+                // the program has stopped; if no node takes over, it starts here again
+                election.handOff(0).join();
+                led.setTransferWanted(false);
+            }
             Optional<Lead> lead = election.lead().filter(led::mayRun);
             if (lead.isEmpty()) {
                 // a lead that nearly ended may recover without a new election
@@ -146,7 +164,8 @@ public final class RunCommand implements Callable<Integer> {
             }
             OptionalInt status = led.run(lead.get());
             if (status.isPresent()) {
-                return status.getAsInt();
+                // supervisors take 2 for a wrong configuration, and do not restart
+                return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
             }
         }
         if (halted[0] != null) {

@@ -13,8 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * The files with which the sales server is installed as a service. {@code release/archives/test-pages} installs and runs
- * it in a clean system.
+ * The files with which the sales server is installed as a service. {@code OperationsPageIT} installs and runs it.
  */
 class InstallationTest {
     private static final Path LINUX = Checkout.ROOT.resolve("release/archives/src/main/linux");
@@ -27,11 +26,14 @@ class InstallationTest {
     @Test
     void exampleOfOptionsIsAccepted() throws IOException {
         Path example = LINUX.resolve("server.options");
-        int options = server.parseArgs("@" + example).matchedOptions().size();
+        int options = server.parseArgs(OptionsFiles.expand("@" + example))
+                .matchedOptions()
+                .size();
         assertThat(options).isGreaterThan(10);
         String everything = Files.readString(example).replace("# --", "--");
         Path all = Files.writeString(directory.resolve("all.options"), everything);
-        assertThat(server.parseArgs("@" + all).matchedOptions()).hasSizeGreaterThan(options);
+        assertThat(server.parseArgs(OptionsFiles.expand("@" + all)).matchedOptions())
+                .hasSizeGreaterThan(options);
     }
 
     @Test

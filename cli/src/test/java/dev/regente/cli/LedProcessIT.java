@@ -3,6 +3,7 @@ package dev.regente.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Lead;
+import dev.regente.support.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -15,8 +16,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisabledOnOs(OS.WINDOWS) // the programs are shell scripts
 class LedProcessIT {
@@ -27,11 +31,16 @@ class LedProcessIT {
     private final Lead lead = Lead.of(7, leads::get);
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
-    private LedProcess shell(String script) {
+    private LedProcess shell(String script) throws InterruptedException {
+        return shell(script, ProgramProcesses.Wrappers.find());
+    }
+
+    private LedProcess shell(String script, ProgramProcesses.Wrappers wrappers) {
         return new LedProcess(
                 List.of("sh", "-c", script),
                 Map.of("DIR", directory.toString(), "REGENTE_NODE", "3"),
                 Duration.ofMillis(500),
+                wrappers,
                 log::add);
     }
 
@@ -89,9 +98,52 @@ class LedProcessIT {
         assertThat(log).contains("the lead is about to end: ending sh", "sh did not end in time: killed");
     }
 
+    /** Each helper is an orphan from its start. The main process exits when the helper runs. */
+    @ParameterizedTest
+    @EnabledOnOs(OS.LINUX)
+    @CsvSource({"'', false", "setsid, false", "env -i, true", "env -i setsid, true"})
+    void helpersOfAProgramThatExitsAreStopped(String prefix, boolean needsPrlimit) throws Exception {
+        if (needsPrlimit) {
+            Programs.require("prlimit", "apt-get install util-linux");
+        }
+        String script = "(" + prefix + " sh -c 'echo $$ > $0/helper; exec sleep 600' $DIR &);"
+                + " until [ -s $DIR/helper ]; do sleep 0.01; done; exit 5";
+        assertThat(shell(script, new ProgramProcesses.Wrappers(false, needsPrlimit))
+                        .run(lead))
+                .hasValue(5);
+        assertThat(isAlive(awaitFile("helper"))).isFalse();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void childThatStartsDuringTheGraceTimeIsStopped() throws Exception {
+        String script = "trap 'sleep 600 & echo $! > $DIR/late; exit' TERM; echo 1 > $DIR/started; sleep 600 & wait";
+        LedProcess program = shell(script);
+        CompletableFuture<OptionalInt> status = start(program);
+        awaitFile("started");
+        program.close();
+        assertThat(status.get()).isEmpty();
+        // on a busy machine the shell may be killed before it starts the child
+        Path late = directory.resolve("late");
+        assertThat(Files.exists(late) ? Files.readAllLines(late) : List.<String>of())
+                .noneMatch(LedProcessIT::isAlive);
+    }
+
+    @Test
+    void processesOfAnotherStartAreLeftAlone() throws Exception {
+        LedProcess other = shell("echo $$ > $DIR/other; exec sleep 600");
+        CompletableFuture<OptionalInt> status = start(other);
+        String id = awaitFile("other");
+        assertThat(shell("exit 0").run(lead)).hasValue(0);
+        assertThat(isAlive(id)).isTrue();
+        other.close();
+        assertThat(status.get()).isEmpty();
+    }
+
+    /** An orphan that was killed is a zombie until process 1 reaps it; a zombie has no command. */
     private static boolean isAlive(String id) {
         return ProcessHandle.of(Long.parseLong(id))
-                .filter(ProcessHandle::isAlive)
+                .flatMap(process -> process.info().command())
                 .isPresent();
     }
 

@@ -1,7 +1,9 @@
 package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
+import dev.regente.support.Programs;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +44,87 @@ class RunCommandIT {
             assertThat(run("--", "sh", "-c", script)).as("%s", err).isEqualTo(4);
         }
         assertThat(Files.readAllLines(seen)).containsExactly("regente 1 1", "regente 1 2");
+    }
+
+    @Test
+    void statusTwoOfTheProgramIsNotTakenForAWrongConfiguration() {
+        assertThat(run("--", "sh", "-c", "exit 2")).isEqualTo(1);
+        assertThat(err.toString()).contains("sh ended with status 2");
+    }
+
+    @Test
+    void argumentsOfTheProgramArriveUnchanged() throws Exception {
+        Path body = Files.writeString(directory.resolve("body.json"), "{\"a\": 1}");
+        Path options = Files.writeString(
+                directory.resolve("options"), "--id=1\n--peers=1=127.0.0.1:0\n--data=" + directory.resolve("n1"));
+        Path seen = directory.resolve("seen");
+        List<String> arguments =
+                List.of("-d", "@" + body, "@@x", "--", "--help", "--id=2", "", "\"a b\"", "${env:HOME}", "#", "a,b");
+        List<String> words = new ArrayList<>(List.of("run", "@" + options, "--", "sh", "-c"));
+        words.addAll(List.of("printf '%s\\n' \"$@\" > $0", seen.toString()));
+        words.addAll(arguments);
+        assertThat(Main.run(words.toArray(String[]::new), System.out, System.err))
+                .isZero();
+        assertThat(Files.readAllLines(seen)).isEqualTo(arguments);
+    }
+
+    @Test
+    void helpNamesTheLeaseThatIsUsed() {
+        CommandLine line = Main.commandLine(new RunCommand(), "regente run");
+        line.parseArgs("--id=1", "--peers=1=127.0.0.1:0", "sh");
+        assertThat(line.<RunCommand>getCommand().node.timing.lease()).hasSeconds(5);
+        assertThat(line.getUsageMessage().replaceAll("\\s+", " "))
+                .contains("for this long (5s)")
+                .doesNotContain("at the level leased");
+    }
+
+    /** In a process namespace of its own, as in a container, where nobody reaps the helper. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void asProcessOneItDoesNotWaitForAZombie() throws Exception {
+        String unshare =
+                Programs.require("unshare", "apt-get install util-linux").toString();
+        List<String> container = List.of(unshare, "--map-root-user", "--pid", "--kill-child", "--mount-proc");
+        List<String> trial = new ArrayList<>(container);
+        trial.add("true");
+        assumeThat(new ProcessBuilder(trial).start().waitFor())
+                .as("this user may create namespaces")
+                .isZero();
+        assertThat(runAsProcess(container, "sleep 600 & exit 7")).isEqualTo(7);
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void programStartsWithTheSetprivOfBusyBox() throws Exception {
+        Path tools = Files.createDirectory(directory.resolve("bin"));
+        Files.createSymbolicLink(tools.resolve("setpriv"), Programs.require("busybox", "apt-get install busybox"));
+        assertThat(runAsProcess(List.of("env", "PATH=" + tools + ":" + System.getenv("PATH")), "exit 7"))
+                .isEqualTo(7);
+    }
+
+    /** The fifth field of a process's status is its group, to which a terminal sends Ctrl-Z. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void programStaysInTheProcessGroup() {
+        String script = "[ $(cut -d' ' -f5 /proc/$$/stat) = $(cut -d' ' -f5 /proc/$PPID/stat) ] && exit 7";
+        assertThat(run("--", "sh", "-c", script)).isEqualTo(7);
+    }
+
+    private int runAsProcess(List<String> prefix, String script) throws Exception {
+        List<String> words = new ArrayList<>(prefix);
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        words.addAll(List.of(Main.class.getName(), "run", "--id=1", "--peers=1=127.0.0.1:0"));
+        words.addAll(List.of("--data=" + directory.resolve("n1"), "--", "sh", "-c", script));
+        Process process = new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
+        try {
+            return process.waitFor();
+        } finally {
+            process.destroyForcibly();
+        }
     }
 
     @ParameterizedTest

@@ -1,0 +1,131 @@
+package dev.regente.cli;
+
+import java.io.BufferedInputStream;
+import java.io.File;
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces each argument {@code @FILE} before {@code --} by the words in that file. An argument that names no readable file stays, and
+ * {@code @@x} becomes {@code @x}. Picocli's own expansion goes on after {@code --}, and changes values with {@code #} or {@code \}.
+ */
+final class OptionsFiles {
+    private static final int MAX_BYTES = 1 << 20;
+
+    /** A word in quotes, or an option with its value in quotes, in which every backslash escapes a backslash or a quote. */
+    private static final Pattern ESCAPED = quoted("(?:(?!\\2)[^\\\\]|\\\\[\\\\\"'])*+");
+
+    /** The same with any other backslashes, as in a path of Windows. */
+    private static final Pattern LITERAL = quoted("(?:(?!\\2).)*+");
+
+    private static final Pattern PLAIN = Pattern.compile("\\S+");
+    private static final Pattern OPEN_QUOTE = Pattern.compile("(-[^=]*=)?[\"'].*");
+
+    private final List<String> words = new ArrayList<>();
+    private boolean optionsEnded;
+
+    private OptionsFiles() {}
+
+    private static Pattern quoted(String content) {
+        return Pattern.compile("(-[^\\s=]*=|)([\"'])(" + content + ")\\2(?=[\\s#]|$)");
+    }
+
+    /** @throws IllegalArgumentException if a file cannot be read, or a line of it in two ways */
+    static String[] expand(String... arguments) {
+        OptionsFiles files = new OptionsFiles();
+        for (String argument : arguments) {
+            files.add(argument, new HashSet<>());
+        }
+        return files.words.toArray(String[]::new);
+    }
+
+    private void add(String word, Set<File> visited) {
+        optionsEnded |= word.equals("--");
+        if (optionsEnded || !word.startsWith("@") || word.equals("@")) {
+            words.add(word);
+            return;
+        }
+        File file = new File(word.substring(1));
+        if (word.startsWith("@@")) {
+            words.add(word.substring(1));
+        } else if (!file.canRead()) {
+            words.add(word);
+        } else if (visited.add(file.getAbsoluteFile())) {
+            List<String> lines = read(file).lines().toList();
+            for (int i = 0; i < lines.size(); i++) {
+                split(lines.get(i), file + ", line " + (i + 1)).forEach(each -> add(each, visited));
+            }
+        }
+    }
+
+    /** Messages do not repeat the line, which may contain a password. */
+    private static List<String> split(String line, String place) {
+        List<String> found = new ArrayList<>();
+        Matcher plain = PLAIN.matcher(line);
+        int next = 0;
+        while (plain.find(next) && !plain.group().startsWith("#")) {
+            Matcher escaped = ESCAPED.matcher(line).region(plain.start(), line.length());
+            Matcher literal = LITERAL.matcher(line).region(plain.start(), line.length());
+            if (escaped.lookingAt()) {
+                found.add(escaped.group(1) + escaped.group(3).replaceAll("\\\\(.)", "$1"));
+                next = escaped.end();
+            } else if (literal.lookingAt()) {
+                found.add(literal.group(1) + literal.group(3));
+                next = literal.end();
+            } else if (OPEN_QUOTE.matcher(plain.group()).matches()) {
+                throw new IllegalArgumentException(place + ": a value begins with a quote and does not end with one");
+            } else if (plain.group().contains("#")) {
+                // earlier releases cut the value there: to take all of it could lead a node to another, empty directory
+                throw new IllegalArgumentException(
+                        place + ": a value contains #; put the value in quotes, or a space before a comment");
+            } else {
+                found.add(plain.group());
+                next = plain.end();
+            }
+        }
+        if (found.stream().anyMatch(word -> word.indexOf('\uFFFD') >= 0 || word.indexOf(0) >= 0)) {
+            throw new IllegalArgumentException(place + ": this is not UTF-8; save the file in that encoding");
+        }
+        return found;
+    }
+
+    private static String read(File file) {
+        byte[] bytes;
+        try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
+            bytes = in.readNBytes(MAX_BYTES + 1);
+        } catch (IOException e) {
+            throw new IllegalArgumentException("cannot read the file of options " + e.getMessage(), e);
+        }
+        if (bytes.length > MAX_BYTES) {
+            throw new IllegalArgumentException("the file of options " + file + " is larger than 1 MiB");
+        }
+        return decode(bytes).replaceAll("(?m)^\uFEFF", "");
+    }
+
+    private static String decode(byte[] bytes) {
+        // Windows PowerShell writes UTF-16, with a byte-order mark
+        String start = new String(bytes, 0, Math.min(2, bytes.length), StandardCharsets.ISO_8859_1);
+        if (start.equals("\u00FF\u00FE") || start.equals("\u00FE\u00FF")) {
+            return new String(bytes, StandardCharsets.UTF_16);
+        }
+        try {
+            return StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(bytes))
+                    .toString();
+        } catch (CharacterCodingException e) {
+            return new String(bytes, Charset.defaultCharset());
+        }
+    }
+}
