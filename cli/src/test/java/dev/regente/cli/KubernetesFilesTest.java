@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
@@ -22,18 +24,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import picocli.CommandLine;
 
-/** The manifests in docs/cluster: each node gets its own keys alone, and no container more rights than it needs. */
+/** The manifests in docs/cluster and in pages: each node gets its own keys alone, and no container more rights than it needs. */
 class KubernetesFilesTest {
     private static final Path FOLDER =
             Path.of(System.getProperty("regente.home", "..")).resolve("docs/cluster");
 
     /** The objects of a manifest, also those in a list. */
     private static Stream<Object> objects(String file) throws IOException {
-        return StreamSupport.stream(
-                        new Yaml()
-                                .loadAll(Files.readString(FOLDER.resolve(file)))
-                                .spliterator(),
-                        false)
+        String text = Files.readString(FOLDER.resolve(file));
+        if (file.endsWith(".md")) {
+            text = Pattern.compile("(?s)```yaml\n(apiVersion:.*?)```")
+                    .matcher(text)
+                    .results()
+                    .map(block -> block.group(1))
+                    .collect(Collectors.joining("---\n"));
+        }
+        assertThat(text).as(file).isNotEmpty();
+        return StreamSupport.stream(new Yaml().loadAll(text).spliterator(), false)
                 .flatMap(document -> get(document, "kind").equals("List")
                         ? list(get(document, "items")).stream()
                         : Stream.of(document));
@@ -80,7 +87,7 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml"})
+    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../spring-boot.md", "../kubernetes.md"})
     void manifestFitsTheSchemaOfTheApi(String file) throws Exception {
         for (Object object : objects(file).toList()) {
             checkSchema(object);
@@ -131,7 +138,7 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml"})
+    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../spring-boot.md"})
     void containersHaveNoMoreRightsThanTheyNeed(String file) throws IOException {
         List<Object> pods = objects(file)
                 .filter(each -> List.of("StatefulSet", "Job", "Pod").contains(get(each, "kind")))
@@ -143,6 +150,13 @@ class KubernetesFilesTest {
             assertThat(get(pod, "automountServiceAccountToken")).isEqualTo(false);
             assertThat(get(pod, "securityContext", "runAsNonRoot")).isEqualTo(true);
             assertThat(get(pod, "securityContext", "seccompProfile", "type")).isEqualTo("RuntimeDefault");
+            for (Object volume : list(get(pod, "volumes"))) {
+                if (((Map<?, ?>) volume).containsKey("secret")) {
+                    // a node refuses a key that others may read, and reads one of root through its group
+                    assertThat(get(volume, "secret", "defaultMode")).isEqualTo(Integer.parseInt("440", 8));
+                    assertThat(get(pod, "securityContext", "fsGroup")).isInstanceOf(Integer.class);
+                }
+            }
             for (Object container : list(get(pod, "containers"))) {
                 Object rights = get(container, "securityContext");
                 assertThat(get(rights, "allowPrivilegeEscalation")).isEqualTo(false);
