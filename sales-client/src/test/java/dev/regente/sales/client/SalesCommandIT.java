@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.regente.sales.client.model.WholeFile;
+import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.SalesFile;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -433,6 +433,14 @@ class SalesCommandIT {
                                 + " the file again with --again, which leaves out what is there already");
     }
 
+    private static List<SalesFile.Row> rows(Path path) throws Exception {
+        List<SalesFile.Row> rows = new ArrayList<>();
+        SalesFile file = SalesFile.open(path, SalesFile.Hints.NONE, Catalog.acceptingAll());
+        file.<SalesFile.Visitor<RuntimeException>>check(() -> row -> {});
+        file.<RuntimeException>read(rows::add);
+        return rows;
+    }
+
     /**
      * Creates a file with four sales. The server has a sale like line 2, a voided one like line 4, and line 5 itself
      * from an earlier import of this file.
@@ -441,7 +449,7 @@ class SalesCommandIT {
         acceptLoginAs("seller");
         Path file = file(
                 "loja;valor;data\ns1;1,00;01/06/2023\ns1;1,00;01/06/2023\ns2;2,00;02/06/2023\ns2;9,00;02/06/2023\n");
-        String same = WholeFile.read(file).rows().get(3).id();
+        String same = rows(file).get(3).id();
         String sale = "{'id':'%s','date':'%s','store':'%s','seller':'1','amount':'%s','voided':%s}";
         node.on("GET", "/api/stores", 200, STORES)
                 .on(
@@ -506,7 +514,7 @@ class SalesCommandIT {
             })
     void fileOfOtherTillWithSamePricesIsRecordedWithOptionAll(String text) throws Exception {
         acceptLoginAs("seller");
-        String id = WholeFile.read(file(text.formatted("0871"))).rows().get(0).id();
+        String id = rows(file(text.formatted("0871"))).get(0).id();
         String sale = "{'id':'" + id + "','date':'2023-06-01','store':'s1','seller':'1','amount':'5.00'}";
         node.on("GET", "/api/stores", 200, STORES)
                 .on("GET", "/api/sales?*", 200, "{'sales':[" + sale + "],'next':null}")
@@ -1082,7 +1090,7 @@ class SalesCommandIT {
         assertThat(Files.readAllLines(file))
                 .element(1)
                 .isEqualTo("a,2023-01-31,s1,1,1.00,'=1+1,''=x;'-2 " + family + ",no");
-        SalesFile.Row row = WholeFile.read(file).rows().get(0);
+        SalesFile.Row row = rows(file).get(0);
         assertThat(row.product()).isEqualTo("=1+1");
         assertThat(row.note()).isEqualTo("'=x;-2 " + family);
     }

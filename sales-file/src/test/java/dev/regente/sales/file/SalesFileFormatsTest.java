@@ -1,13 +1,8 @@
-package dev.regente.sales.client;
+package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.sales.client.model.WholeFile;
-import dev.regente.sales.file.BadLine;
-import dev.regente.sales.file.Catalog;
-import dev.regente.sales.file.Place;
-import dev.regente.sales.file.SalesFile;
 import dev.regente.sales.table.UnusableFile;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -161,8 +156,8 @@ class SalesFileFormatsTest {
                 "01/02/2026,02/13/2026      | .  | 2026-01-02 2026-02-13",
                 "01/02/2026                 | ,  | 2026-02-01",
                 "01/02/2026,,,03/02/2026    | ,  | 2026-02-01 2026-02-01 2026-02-01 2026-02-03",
-                "01/02/2026                 | .  | the day may stand first or the month",
-                "13/02/2026,02/13/2026      | ,  | the day stands first, in 02/13/2026 the month",
+                "01/02/2026                 | .  | file-days-unclear",
+                "13/02/2026,02/13/2026      | ,  | file-days-mixed [13/02/2026, 02/13/2026]",
                 "01/02/2026,01/02/2026,     | ,  | no date, though other lines have one",
                 "'',01/02/2026              | ,  | no date, though other lines have one",
                 "01/02/2099                 | ,  | in the future"
@@ -185,7 +180,7 @@ class SalesFileFormatsTest {
                                     .toList())
                     : read.bad.get(0).detail();
         } catch (UnusableFile e) {
-            result = SalesFileTest.english(e);
+            result = e.getMessage();
         }
         assertThat(result).contains(expected);
     }
@@ -219,18 +214,18 @@ class SalesFileFormatsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "<html><table><tr><td>loja                      | it is a web page",
-                "loja;valor/sul;5,00                            | no column names the seller",
-                "loja;total;valor total;vendedor/sul;5;5;Zé     | total, valor total",
-                "loja,valor,nota,vendedor/sul,10,50,Zé          | a comma seems to cut the amounts",
-                "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | may be the price of one piece",
-                "loja;qtd;valor;total;vendedor/sul;2;5;10;Zé    | may be the price of one piece",
-                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | is Data do movimento the day of the sale",
-                "filial;quanto/sul;5                            | not: filial, quanto"
+                "<html><table><tr><td>loja                      | file-html",
+                "loja;valor/sul;5,00                            | file-seller",
+                "loja;total;valor total;vendedor/sul;5;5;Zé     | file-columns [total, valor total]",
+                "loja,valor,nota,vendedor/sul,10,50,Zé          | file-commas",
+                "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | file-price",
+                "loja;qtd;valor;total;vendedor/sul;2;5;10;Zé    | file-price",
+                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | file-date [Data do movimento]",
+                "filial;quanto/sul;5                            | file-header [filial, quanto]"
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(SalesFileTest.english(e))
+                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.getMessage())
                         .contains(message));
     }
 

@@ -1,8 +1,5 @@
-package dev.regente.sales.client.model;
+package dev.regente.sales.file;
 
-import dev.regente.sales.file.BadLine;
-import dev.regente.sales.file.Catalog;
-import dev.regente.sales.file.SalesFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,9 +11,9 @@ import java.util.List;
  * @param header the line with the names of the columns
  * @param bad the invalid lines
  */
-public record WholeFile(String header, List<SalesFile.Row> rows, List<BadLine> bad) {
+record WholeFile(String header, List<SalesFile.Row> rows, List<BadLine> bad) {
     /** Reads a file. */
-    public static WholeFile read(Path path) throws IOException {
+    static WholeFile read(Path path) throws IOException {
         WholeFile found = new WholeFile(null, new ArrayList<>(), new ArrayList<>());
         SalesFile.Visitor<RuntimeException> visitor = new SalesFile.Visitor<>() {
             @Override

@@ -1,20 +1,14 @@
-package dev.regente.sales.client;
+package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.sales.client.model.WholeFile;
-import dev.regente.sales.client.view.ImportView;
-import dev.regente.sales.client.view.Texts;
-import dev.regente.sales.file.BadLine;
-import dev.regente.sales.file.SalesFile;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -101,10 +95,6 @@ class SalesFileTest {
         assertThat(row.store()).isEqualTo("s1");
     }
 
-    static String english(UnusableFile e) {
-        return new ImportView(new Texts(Locale.ENGLISH)).unusable(e);
-    }
-
     @Test
     void givenIdIsKept() throws Exception {
         assertThat(ids(readValidRows("id,store,amount\n11111111-2222-3333-4444-555555555555,s1,5.00\n")))
@@ -115,15 +105,15 @@ class SalesFileTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "''                        | the file is empty",
-                "boutique,amount           | must name the columns store and amount",
-                "store,amount,store/x,1,y  | names a column twice",
-                "\"store,amount/x,1        | line 1: a quote is not closed"
+                "''                        | file-empty",
+                "boutique,amount           | file-header",
+                "store,amount,store/x,1,y  | file-columns",
+                "\"store,amount/x,1        | file-quote [1]"
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> readFile(text.replace('/', '\n')))
                 .isInstanceOfSatisfying(
-                        UnusableFile.class, e -> assertThat(english(e)).contains(message));
+                        UnusableFile.class, e -> assertThat(e.getMessage()).contains(message));
     }
 
     @ParameterizedTest
