@@ -57,6 +57,73 @@ class ImportPageIT extends PagesFixture {
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
+    @Test
+    void questionIsAnsweredOnceAndAskedAgainOnlyAtNewValue() throws Exception {
+        String text = "Loja;Vendedor;Data;Tipo;Cobrado;Valor\nmartins-1;45678901234;13/03/2024;Venda;100,00;97,00\n"
+                + "martins-1;45678901234;13/03/2024;<b>Bônus</b>;5,00;5,00\n";
+        openImport();
+
+        upload("first.csv", text);
+        browser.awaitText("#import .doubt", "Qual coluna traz o valor da venda?", "Cobrado", "105,00", "102,00");
+        assertThat(browser.text("#import")).contains("<b>Bônus</b>").doesNotContain("Registrar");
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        takePictures("import-doubt");
+        browser.phone();
+        assertThat(browser.tooWide()).as("sideways scrolling on a phone").isFalse();
+        browser.desktop();
+        press("[data-answer='column=amount=Cobrado']");
+        press("[data-answer='skip=Tipo=<b>Bônus</b>']");
+        browser.awaitText("#import .found", "1 venda", "100,00");
+        press("#import-record");
+        browser.awaitText("#import-status", "Vendas registradas: 1");
+        browser.awaitText("#import tbody", "first.csv");
+        press("#import tbody button");
+        browser.type("#import-reason", "teste");
+        browser.click("dialog .primary");
+        browser.awaitText("#total", "1.670,00");
+
+        upload("second.csv", text.replace("100,00", "99,00"));
+        browser.awaitText("#import .found", "second.csv", "99,00");
+        upload("third.csv", text + "martins-1;45678901234;14/03/2024;Prêmio;7,00;7,00\n");
+        browser.awaitText("#import .doubt", "Prêmio");
+        assertThat(browser.script("return document.querySelectorAll('[data-answer]').length")
+                        .toString())
+                .isEqualTo("3");
+        press("#import-forget");
+        browser.awaitText("#import .doubt", "Qual coluna traz o valor da venda?");
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void fileIsNotSentAgainAfterItsAnswerWasLost() throws Exception {
+        openImport();
+        browser.script("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"
+                + " if (!String(url).includes('import-preview')) return real(url, options);"
+                + " window.uploads++; return Promise.reject(new TypeError('the connection ended')); }");
+
+        upload("any.csv", "loja;valor\nmartins-1;1,00\n");
+
+        browser.awaitText("#import-status", "não foi enviado de novo");
+        assertThat(browser.script("return window.uploads").toString()).isEqualTo("1");
+    }
+
+    private void openImport() {
+        page.logIn(cluster.address(3));
+        page.awaitSampleTotals();
+        browser.click("#import summary");
+    }
+
+    private void upload(String name, String text) throws Exception {
+        browser.await("document.getElementById('import-file')?.disabled === false");
+        browser.find("#import-file")
+                .sendKeys(Files.writeString(directory.resolve(name), text).toString());
+    }
+
+    private void press(String button) {
+        browser.await("document.querySelector(\"" + button + "\")?.disabled === false");
+        browser.script("document.querySelector(arguments[0]).click()", button);
+    }
+
     private void choose(String select, String value) {
         browser.await("document.querySelector(\"" + select + "\")?.disabled === false");
         browser.script(

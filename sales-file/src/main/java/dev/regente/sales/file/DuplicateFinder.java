@@ -1,5 +1,6 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.UnusableFile;
 import java.time.LocalDate;
 import java.util.BitSet;
@@ -29,6 +30,7 @@ public final class DuplicateFinder {
     private final boolean manager;
     private final HashedTexts contents = new HashedTexts();
     private final HashedTexts ids = new HashedTexts();
+    private final Cache<LocalDate> days = new Cache<>(LocalDate::parse);
     private final BitSet recorded = new BitSet();
     private final BitSet voided = new BitSet();
 
@@ -38,6 +40,9 @@ public final class DuplicateFinder {
     /** The number of similar recorded sales not yet matched to a line, by the first index of their content in {@link #contents}. */
     private int[] similar;
 
+    /** Whether the servers have any sale of these stores and days. Until then, the lists of hashes are neither complete nor sorted. */
+    private boolean hasRecorded;
+
     /** Whether this file was imported before. */
     private boolean imported;
     /** A recorded sale's id that the file has, too, and that another till may have given. */
@@ -46,6 +51,7 @@ public final class DuplicateFinder {
     private int sameCount;
     private int similarCount;
     private int voidedCount;
+    private int changedCount;
 
     DuplicateFinder(LocalDate today, boolean manager) {
         this.today = today;
@@ -58,7 +64,7 @@ public final class DuplicateFinder {
         if (row.id() != null) {
             ids.add(row.id());
         }
-        return row.date() == null ? today : LocalDate.parse(row.date());
+        return row.date() == null ? today : days.apply(row.date());
     }
 
     private String content(SalesFile.Row row) {
@@ -86,20 +92,28 @@ public final class DuplicateFinder {
             boolean sameIds)
             throws E, UnusableFile {
         imported = file.chooseIds(recordedSales, name);
-        file.forEachId(ids::add);
-        ids.sort();
-        contents.sort();
         similar = new int[contents.size()];
         int[] sameCounts = new int[contents.size()];
         int[] voidedCounts = new int[contents.size()];
         for (Map.Entry<String, FileSummary.Sum> store : stores.entrySet()) {
             FileSummary.Sum sum = store.getValue();
-            recordedSales.forEach(store.getKey(), sum.from(), sum.to(), sale -> count(sale, sameCounts, voidedCounts));
+            recordedSales.forEach(store.getKey(), sum.from(), sum.to(), sale -> {
+                if (!hasRecorded) {
+                    hasRecorded = true;
+                    file.forEachId(ids::add);
+                    ids.sort();
+                    contents.sort();
+                }
+                count(sale, sameCounts, voidedCounts);
+            });
         }
         if (!imported && !sameIds) {
             file.checkIds(recordedSales, usedId);
         }
         for (int place = 0; place < similar.length; place++) {
+            if (imported && sameCounts[place] > 1) {
+                changedCount += Math.max(0, sameCounts[place] - contents.count(place));
+            }
             if (similar[place] + voidedCounts[place] > 0) {
                 int left = Math.max(0, contents.count(place) - sameCounts[place]);
                 similar[place] = Math.min(similar[place], left);
@@ -116,6 +130,10 @@ public final class DuplicateFinder {
             if (id >= 0 && content >= 0) {
                 voided.set(id);
                 voidedCounts[content]++;
+            } else if (id >= 0 && FileIdentity.isGenerated(sale.id())) {
+                // the same line, read with other answers
+                voided.set(id);
+                voidedCount++;
             }
         } else if (id >= 0) {
             recorded.set(id);
@@ -124,6 +142,8 @@ public final class DuplicateFinder {
             sameCount++;
             if (content >= 0) {
                 sameCounts[content]++;
+            } else if (imported) {
+                changedCount++;
             }
         } else if (content >= 0) {
             similar[content]++;
@@ -142,6 +162,9 @@ public final class DuplicateFinder {
      * @param alsoAlike whether to record sales that look like others
      */
     public Optional<SalesFile.Row> toRecord(SalesFile.Row row, boolean alsoAlike) {
+        if (!hasRecorded) {
+            return Optional.of(row);
+        }
         Finding finding = find(row);
         // a generated id depends on the content; for an id from another file, the server compares the content
         boolean recordedBefore = finding == Finding.SAME && (imported || FileIdentity.isGenerated(row.id()));
@@ -157,7 +180,7 @@ public final class DuplicateFinder {
 
     /** Whether the servers have a sale with the id of this row. */
     public boolean isRecorded(SalesFile.Row row) {
-        int id = ids.indexOf(row.id());
+        int id = hasRecorded ? ids.indexOf(row.id()) : -1;
         return id >= 0 && recorded.get(id);
     }
 
@@ -177,6 +200,11 @@ public final class DuplicateFinder {
     /** Returns the number of recorded sales with an id of this file. */
     public int sameCount() {
         return sameCount;
+    }
+
+    /** Returns the number of sales that an earlier import of this file recorded, and that it now gives with other content or not at all. */
+    public int changedCount() {
+        return changedCount;
     }
 
     /** Returns the number of lines that look like other recorded sales. */

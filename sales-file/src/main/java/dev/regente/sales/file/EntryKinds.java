@@ -1,5 +1,6 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Answers.Meaning;
 import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
@@ -24,7 +25,12 @@ final class EntryKinds {
     /** The reason for leaving out a line whose sale was voided. */
     static final String VOIDED = "line-voided";
 
+    /** The reason for leaving out a line with a value that the user said to skip. */
+    static final String SKIPPED = "line-skipped";
+
     private static final String UNCLEAR = "unclear-kind";
+
+    private static final String RETURN_OR_SALE = "{}: is this a sale, a return, or neither?";
 
     private static final Set<String> YES =
             Set.of("yes y sim s true 1 x verdadeiro voided estornada estornado cancelada cancelado".split(" "));
@@ -69,6 +75,8 @@ final class EntryKinds {
                     .orElseThrow();
         }
     }
+
+    private static final Set<Kind> NO_SALES = Set.of(Kind.CANCELLED, Kind.DOUBTFUL, Kind.RETURN, Kind.OTHER_ENTRY);
 
     /** What the status of a sale says. */
     private record Status(boolean takenBack, boolean partly, boolean pending) {
@@ -123,6 +131,16 @@ final class EntryKinds {
         cards = columns.hasCards();
     }
 
+    /** Whether a kind of entry or a status is known to say that its line is not an ordinary sale. */
+    static boolean isNoSale(String text) {
+        return NO_SALES.contains(Kind.of(text)) || Status.of(text).takenBack();
+    }
+
+    /** Whether a status says that a sale may not be paid yet. */
+    static boolean isPending(String text) {
+        return Status.of(text).pending();
+    }
+
     /** Whether the kind of entry is a kind of payment, so that "debit" in this column of the file is a card. */
     boolean isPayment(List<String> cells) {
         return kind(cells) == Kind.PAYMENT;
@@ -137,16 +155,20 @@ final class EntryKinds {
         return kinds.apply(columns.text(Field.KIND, cells));
     }
 
-    /** Returns what the shop got: negative for a return, and without the part that was paid back. */
-    BigDecimal signed(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
+    /**
+     * Returns what the shop got: negative for a return, and without the part that was paid back.
+     *
+     * @param meaning what the user said about this line, or null
+     */
+    BigDecimal signed(BigDecimal amount, List<String> cells, FileFormat format, Meaning meaning) throws InvalidLine {
         checkStatus(cells);
         BigDecimal left = withoutRefund(amount, cells, format);
         if (left.compareTo(amount) == 0) {
             checkVoided(cells);
         }
-        int sign = sign(cells, format);
+        int sign = meaning == Meaning.RETURN ? -1 : sign(cells, format);
         if (left.signum() > 0 && sign >= 0) {
-            checkOtherTexts(cells, sign > 0, format);
+            checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE, format);
         }
         return sign < 0 && left.signum() > 0 ? left.negate() : left;
     }
@@ -160,13 +182,16 @@ final class EntryKinds {
         if (status.takenBack() && columns.text(Field.REFUNDED, cells).isEmpty()) {
             throw partlyRefunded(text);
         }
-        if (words(Field.PAID, cells).anyMatch(this::saysUnpaid)) {
+        if (columns.has(Field.PAID) && words(Field.PAID, cells).anyMatch(this::saysUnpaid)) {
             throw new InvalidLine(VOIDED, "this sale was not paid", "");
         }
     }
 
     private void checkVoided(List<String> cells) throws InvalidLine {
         String written = columns.text(Field.VOIDED, cells);
+        if (NO.contains(written)) {
+            return;
+        }
         for (String word : words(Field.VOIDED, cells).toList()) {
             if (saysYes(word)) {
                 throw new InvalidLine(VOIDED, "this sale was taken back", "");
@@ -237,10 +262,7 @@ final class EntryKinds {
         Kind kind = kind(cells);
         boolean payments = cards || format.paymentKinds();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw new InvalidLine(
-                    UNCLEAR,
-                    "{}: is it a return? Then call it 'return'; if it is how the sale was paid, call the column 'payment'",
-                    columns.text(Field.KIND, cells));
+            throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, columns.text(Field.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
             throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.text(Field.KIND, cells));
@@ -252,7 +274,7 @@ final class EntryKinds {
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw new InvalidLine(UNCLEAR, "{} does not say whether this is a sale or a return: write C or D", side);
+            throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, columns.text(Field.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -262,10 +284,7 @@ final class EntryKinds {
         for (Map.Entry<Integer, String> out : format.moneyOut().entrySet()) {
             String text = Columns.cell(cells, out.getKey());
             if (MoneyOut.normalize(text).equals(out.getValue())) {
-                throw new InvalidLine(
-                        UNCLEAR,
-                        "{}: is it a return? Then call the column 'D/C'; if it is how the sale was paid, call it 'payment'",
-                        text);
+                throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, text);
             }
         }
         for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
@@ -282,10 +301,10 @@ final class EntryKinds {
                         "{}: the amount is that of the whole sale, and counts for the first instalment",
                         text);
             }
-            if (columns.isQuantity(index) && text.startsWith("-") && text.matches(".*[1-9].*")) {
+            if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
                 throw doubtful(text);
             }
-            if (balances.apply(text)) {
+            if (!text.isEmpty() && Character.isLetter(text.charAt(0)) && balances.apply(text)) {
                 throw new InvalidLine("no-sale", "{} is neither a sale nor a return", text);
             }
             if (!text.isEmpty()
@@ -298,9 +317,6 @@ final class EntryKinds {
     }
 
     private static InvalidLine doubtful(String text) {
-        return new InvalidLine(
-                UNCLEAR,
-                "{}: is it a return? Then write a minus before the amount; if the sale was taken back, call the column 'status'",
-                text);
+        return new InvalidLine(UNCLEAR, RETURN_OR_SALE, text);
     }
 }

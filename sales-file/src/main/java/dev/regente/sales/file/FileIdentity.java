@@ -13,10 +13,12 @@ import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.time.format.ResolverStyle;
+import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +40,11 @@ final class FileIdentity {
 
     private static final Pattern PLAIN_AMOUNT = Pattern.compile("\\d{1,8}(?:[.,]\\d{1,2})?");
 
+    private static final Pattern GENERATED_ID =
+            Pattern.compile("[0-9a-f]{8}-[0-9a-f]{4}-3[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
+
+    static final Pattern OWN_ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
+
     private final Columns columns;
     private final MessageDigest regular = sha256();
     private final MessageDigest overflowDigest = sha256();
@@ -45,6 +52,10 @@ final class FileIdentity {
     private final MessageDigest details = sha256();
 
     private boolean hasDetails;
+    private final BitSet isIrregular = new BitSet();
+    private final StringBuilder content = new StringBuilder();
+    private String firstPlace;
+    private Digests digests;
     private final ByteArrayOutputStream irregular = new ByteArrayOutputStream();
     private final Cache<String> amounts = new Cache<>(FileIdentity::amount);
     private final Cache<String> days = new Cache<>(FileIdentity::day);
@@ -57,42 +68,76 @@ final class FileIdentity {
         this.columns = columns;
     }
 
-    /** Adds the next line that is not blank, and returns its position. */
-    String add(Table.Line line) {
-        StringBuilder content = new StringBuilder();
-        if (line.fault() == null && line.cells().size() == columns.header().size() && append(line.cells(), content)) {
+    /** Adds the next line that is not blank. */
+    void add(Table.Line line) {
+        content.setLength(0);
+        if (line.fault() == null && line.cells().size() == columns.header().size() && append(line.cells())) {
             regular.update(content.toString().getBytes(StandardCharsets.UTF_8));
             addDetails(line.cells());
-            return String.valueOf(regularLines++);
+            regularLines++;
+        } else {
+            line.text().lines().forEach(text -> addIrregular((text.strip() + "\0").getBytes(StandardCharsets.UTF_8)));
+            isIrregular.set(regularLines + irregularLines++);
         }
-        line.text().lines().forEach(text -> addIrregular((text.strip() + "\0").getBytes(StandardCharsets.UTF_8)));
-        return "+" + irregularLines++;
+    }
+
+    /** Notes that the last line is a sale without an id of its own. */
+    void useLastPlace() {
+        if (firstPlace == null) {
+            boolean last = isIrregular.get(regularLines + irregularLines - 1);
+            firstPlace = last ? "+" + (irregularLines - 1) : String.valueOf(regularLines - 1);
+        }
+    }
+
+    /** Returns the position of the first sale without an id of its own; null if there is none. */
+    String firstPlace() {
+        return firstPlace;
+    }
+
+    /** Returns the ids of the lines in the order in which they were added, one for each call. */
+    Supplier<String> ids(String digest) {
+        return new Supplier<>() {
+            private int regularIds;
+            private int irregularIds;
+
+            @Override
+            public String get() {
+                boolean next = isIrregular.get(regularIds + irregularIds);
+                return id(digest, next ? "+" + irregularIds++ : String.valueOf(regularIds++));
+            }
+        };
     }
 
     /** Adds a title above the headings, which may name the till. */
     void addTitle(String text) {
-        addDetail("title", text);
+        content.setLength(0);
+        appendDetail(content.append("title"), 0, text);
+        updateDetails();
     }
 
     private void addDetails(List<String> cells) {
+        content.setLength(0);
         for (int i = 0; i < cells.size(); i++) {
             if (!columns.isPartOfId(i)) {
-                addDetail(String.valueOf(i), cells.get(i));
+                int start = content.length();
+                appendDetail(content.append(i), start, cells.get(i));
             }
         }
+        updateDetails();
     }
 
-    private void addDetail(String place, String written) {
-        String text = plain(written);
-        if (!text.isEmpty()) {
-            hasDetails = true;
-            details.update((place + ":" + text + "\0").getBytes(StandardCharsets.UTF_8));
-        }
+    private void updateDetails() {
+        hasDetails |= content.length() > 0;
+        details.update(content.toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns a cell without what a spreadsheet changes when it saves the file again: zeros at both ends, and punctuation. */
-    private static String plain(String cell) {
-        StringBuilder text = new StringBuilder(cell.length());
+    /**
+     * Appends a cell without what a spreadsheet changes when it saves the file again: zeros at both ends, and punctuation.
+     *
+     * @param start where the name of the cell begins in the text; it is removed if nothing is left of the cell
+     */
+    private static void appendDetail(StringBuilder text, int start, String cell) {
+        int empty = text.append(':').length();
         for (int i = 0; i < cell.length(); i++) {
             char next = cell.charAt(i);
             boolean leadingZero = next == '0' && (i == 0 || !Character.isDigit(cell.charAt(i - 1)));
@@ -100,10 +145,14 @@ final class FileIdentity {
                 text.append(Character.toLowerCase(next));
             }
         }
-        while (text.length() > 0 && text.charAt(text.length() - 1) == '0') {
+        while (text.charAt(text.length() - 1) == '0') {
             text.setLength(text.length() - 1);
         }
-        return text.toString();
+        if (text.length() == empty) {
+            text.setLength(start);
+        } else {
+            text.append('\0');
+        }
     }
 
     private void addIrregular(byte[] text) {
@@ -115,7 +164,7 @@ final class FileIdentity {
         }
     }
 
-    private boolean append(List<String> cells, StringBuilder content) {
+    private boolean append(List<String> cells) {
         for (Field field : Field.OF_IDS) {
             String cell = columns.textForId(field, cells);
             String text = cell.indexOf('\'') < 0 ? cell : cell.replaceAll("(^|;)'('*[=+@-])", "$1$2");
@@ -124,7 +173,7 @@ final class FileIdentity {
             }
             String plain =
                     switch (field) {
-                        case ID -> text.isEmpty() || text.matches("[A-Za-z0-9._-]{1,64}") ? text : null;
+                        case ID -> text.isEmpty() || OWN_ID.matcher(text).matches() ? text : null;
                         case STORE -> text.isEmpty() ? null : text;
                         case AMOUNT -> amounts.apply(text);
                         case DATE -> days.apply(text);
@@ -157,6 +206,9 @@ final class FileIdentity {
     }
 
     private static String day(String text) {
+        if (text.indexOf(':') >= 0) {
+            return null; // no format has a time, and an exception for each line is slow
+        }
         for (DateTimeFormatter format : DAYS) {
             try {
                 return text.isEmpty() ? text : LocalDate.parse(text, format).toString();
@@ -175,14 +227,18 @@ final class FileIdentity {
      */
     record Digests(String sales, String all) {}
 
-    /** Returns the digests of all lines added. */
+    /** Returns the digests of all lines; call it after the last one was added. */
     Digests digests() {
+        if (digests != null) {
+            return digests;
+        }
         regular.update(irregular.toByteArray());
         if (overflowed) {
             regular.update(overflowDigest.digest());
         }
         String sales = HexFormat.of().formatHex(regular.digest());
-        return new Digests(sales, hasDetails ? sales + HexFormat.of().formatHex(details.digest()) : sales);
+        digests = new Digests(sales, hasDetails ? sales + HexFormat.of().formatHex(details.digest()) : sales);
+        return digests;
     }
 
     /** Returns the id of the sale at a position of the file with this digest. */
@@ -193,7 +249,7 @@ final class FileIdentity {
 
     /** Whether an id was generated here and not read from a file. */
     static boolean isGenerated(String id) {
-        return id.matches("[0-9a-f]{8}-[0-9a-f]{4}-3[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12}");
+        return GENERATED_ID.matcher(id).matches();
     }
 
     /** Returns the positions of all lines added. */

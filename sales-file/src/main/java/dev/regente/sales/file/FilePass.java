@@ -3,8 +3,10 @@ package dev.regente.sales.file;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Labels;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.TextNormalizer;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,15 +28,21 @@ final class FilePass<E extends Exception> {
     /** A text with numbers that are not all in one, as most dates have them. */
     private static final Pattern DATE = Pattern.compile(".*\\d[-/., ].*\\d.*");
 
-    /** A sum other than zero, perhaps with a sign or currency before it. */
-    private static final Pattern SUM = Pattern.compile("\\D{0,5}[\\d.,]*[1-9].*");
+    /** The beginning of a sum other than zero, perhaps with a sign or currency before it. */
+    private static final Pattern SUM = Pattern.compile("\\D{0,5}[0.,]*+[1-9]");
 
     private final TableFile file;
     private final FileFormat format;
-    private final String digest;
-    private final FileIdentity identity;
+    private final Supplier<String> ids;
+    /** One for each reading of the headings. */
+    private final List<FileIdentity> identities;
+
     private final OwnIds ownIds = new OwnIds();
-    private String firstPlace;
+    private final Survey survey;
+    /** The column under each of whose values an amount counts once; -1 if there is none. */
+    private final int oncePer;
+
+    private final HashTable countedOrders = new HashTable();
     private final SalesFile.Visitor<E> visitor;
     private final Columns columns;
     private final SalesFile.Hints hints;
@@ -59,32 +68,39 @@ final class FilePass<E extends Exception> {
 
     /**
      * @param format the format in which to read the file
-     * @param digest the digest that gives the ids of the sales; null if they are not needed
+     * @param idColumns the readings of the headings for which to compute digests
+     * @param ids gives the id of each line that is not blank; null while the file is being checked
      */
     FilePass(
             TableFile file,
             SalesFile.Hints hints,
             Catalog catalog,
             FileFormat format,
-            String digest,
+            List<Columns> idColumns,
+            Supplier<String> ids,
             SalesFile.Visitor<E> visitor) {
         this.file = file;
         this.hints = hints;
         this.format = format;
-        this.digest = digest;
+        this.ids = ids;
         this.visitor = visitor;
         columns = file.columns();
-        identity = new FileIdentity(columns);
+        identities = idColumns.stream().map(FileIdentity::new).toList();
         detector = new FormatDetector(columns, file.hasSemicolons(), file.isWorkbook());
         parser = new SaleParser(file, catalog, hints);
+        survey = ids == null ? new Survey(columns, hints.answers(), parser.meanings(), format.decimals()) : null;
+        oncePer = hints.answers()
+                .oncePer()
+                .map(label -> Labels.find(columns.header(), label))
+                .orElse(-1);
         totals = new TotalLines(columns, catalog);
         otherSums = columns.otherSums();
         encodingReported = file.guessedEncoding().isEmpty();
     }
 
     /** Returns the digests and positions of the lines that were read. */
-    FileIdentity identity() {
-        return identity;
+    List<FileIdentity> identities() {
+        return identities;
     }
 
     /** Returns the ids that the lines have themselves. */
@@ -92,24 +108,19 @@ final class FilePass<E extends Exception> {
         return ownIds;
     }
 
-    /** Returns the position of the first sale without an id of its own; null if there is none. */
-    String firstPlace() {
-        return firstPlace;
+    /** Returns the evidence on the sum; only while the file is being checked. */
+    Survey survey() {
+        return survey;
     }
 
-    /** Returns the format that the whole file shows. */
-    FileFormat run() throws IOException, E {
+    /** Returns the format that the lines up to this number show. */
+    FileFormat run(int lastLine) throws IOException, E {
         try (Table table = file.open()) {
-            int lines = 0;
-            for (Table.Line line = table.next(); line != null; line = table.next()) {
-                if (++lines > file.maxLines()) {
-                    throw new UnusableFile("file-too-long", String.valueOf(file.maxLines()));
-                }
+            for (Table.Line line = table.next(); line != null && line.number() <= lastLine; line = table.next()) {
                 if (line.number() > file.headerLine()) {
                     readLine(line);
                 } else if (line.number() < file.headerLine() && !line.isBlank() && !TableFile.isSeparatorLine(line)) {
-                    identity.addTitle(line.text());
-                    tables.end(line.text());
+                    readTitle(line.text());
                 }
             }
         }
@@ -121,7 +132,16 @@ final class FilePass<E extends Exception> {
                     notCounted.stream().map(columns.header()::get).toList();
             visitor.note("not-counted", SafeText.of(String.join(", ", headings)));
         }
-        return detector.format(hints.order(), tables.found());
+        return detector.format(
+                hints.order() != null ? hints.order() : hints.answers().order().orElse(null), tables.found());
+    }
+
+    private void readTitle(String text) {
+        identities.forEach(identity -> identity.addTitle(text));
+        tables.end(text);
+        if (survey != null) {
+            survey.addTitle(text);
+        }
     }
 
     private void readLine(Table.Line line) throws IOException, E {
@@ -129,7 +149,10 @@ final class FilePass<E extends Exception> {
             tables.end();
             return;
         }
-        String place = identity.add(line);
+        String id = ids == null ? null : ids.get();
+        for (FileIdentity identity : identities) {
+            identity.add(line);
+        }
         reportEncoding(line.text());
         if (columns.isRepeatedHeader(line.cells())) {
             inOtherTable = false;
@@ -151,24 +174,19 @@ final class FilePass<E extends Exception> {
                     }
                 }
                 case SENTENCE -> tables.end(line.text());
-                case SALE -> readSale(line, place);
+                case SALE -> readSale(line, id);
             }
         }
     }
 
-    private void readSale(Table.Line line, String place) throws IOException, E {
+    private void readSale(Table.Line line, String id) throws IOException, E {
+        parser.setLine(line);
         if (repeatsOrder(line)) {
             if (!columns.hasOrderTotals()) {
-                visitor.bad(new InvalidLine(
-                                "order-total",
-                                "{}: the total of the whole order again, or one more item? Call the column 'order total' or"
-                                        + " 'price'",
-                                columns.text(Field.AMOUNT, line.cells()))
-                        .at(line));
+                refuseRepeatedOrder(line);
             }
             return;
         }
-        parser.setLine(line);
         detectFormat(line);
         checkOtherColumns(line);
         int firstLine = tables.start(line.number());
@@ -181,24 +199,69 @@ final class FilePass<E extends Exception> {
                     .at(line));
         }
         try {
-            String id = digest == null ? null : FileIdentity.id(digest, place);
             SalesFile.Row row = parser.parse(format, dateAbove, id);
-            tables.add(row);
-            if (repeated) {
+            if (isCountedOrder(line, row)) {
                 return;
             }
-            totals.add(new BigDecimal(row.amount()), line);
-            String ownId = parser.text(Field.ID);
-            if (!ownId.isEmpty()) {
-                ownIds.add(ownId, line.text());
-            } else if (firstPlace == null) {
-                firstPlace = place;
+            if (survey != null) {
+                tables.add(row);
             }
-            visitor.sale(row);
+            if (!repeated) {
+                count(line, row);
+            }
         } catch (InvalidLine e) {
             if (!repeated) {
+                if (survey != null && line.fault() == null) {
+                    survey.addOther(line.cells(), e);
+                }
                 visitor.bad(e.at(line));
             }
+        }
+    }
+
+    private void count(Table.Line line, SalesFile.Row row) throws E {
+        BigDecimal amount = new BigDecimal(row.amount());
+        totals.add(amount, line);
+        if (survey != null) {
+            survey.addSale(line.cells(), row, amount);
+            String ownId = parser.text(Field.ID);
+            if (ownId.isEmpty()) {
+                identities.forEach(FileIdentity::useLastPlace);
+            } else {
+                ownIds.add(ownId, line.text());
+            }
+        }
+        visitor.sale(row);
+    }
+
+    private void refuseRepeatedOrder(Table.Line line) throws E {
+        InvalidLine reason = new InvalidLine(
+                "order-total", "{}: the total of the whole order again, or one more item?", parser.text(Field.AMOUNT));
+        try {
+            if (survey != null) {
+                survey.addRepeatedOrder(line.cells(), parser.parse(format, dateAbove, null));
+            }
+        } catch (InvalidLine e) {
+            // the line would not count either way, so it belongs to neither sum
+        }
+        visitor.bad(reason.at(line));
+    }
+
+    /** Whether an earlier line has the order and amount of this one, and the user said that such an amount counts once. */
+    private boolean isCountedOrder(Table.Line line, SalesFile.Row row) {
+        String number = oncePer < 0 ? "" : Columns.cell(line.cells(), oncePer);
+        boolean counted = !number.isEmpty()
+                && countedOrders.putIfAbsent(OrderSurvey.key(number, row) + '\n' + row.amount(), 1) != 0;
+        if (counted) {
+            noteRepeatedOrder(line);
+        }
+        return counted;
+    }
+
+    private void noteRepeatedOrder(Table.Line line) {
+        if (!ordersRepeated) {
+            ordersRepeated = true;
+            visitor.note("order", line.number());
         }
     }
 
@@ -209,13 +272,15 @@ final class FilePass<E extends Exception> {
         }
         for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknown()) {
             String text = Columns.cell(line.cells(), index);
-            if (DATE.matcher(text).matches() && parser.parseDate(text).isPresent()) {
-                throw new UnusableFile("file-date", SafeText.of(columns.header().get(index)))
-                        .withHeadings(columns.header());
+            if (text.length() <= Days.MAX_LENGTH
+                    && DATE.matcher(text).matches()
+                    && parser.parseDate(text).isPresent()) {
+                throw columns.unknownDate(index);
             }
         }
         for (int index : otherSums) {
-            if (SUM.matcher(Columns.cell(line.cells(), index)).matches()) {
+            if (!notCounted.contains(index)
+                    && SUM.matcher(Columns.cell(line.cells(), index)).lookingAt()) {
                 notCounted.add(index);
             }
         }
@@ -227,28 +292,23 @@ final class FilePass<E extends Exception> {
 
     /** Notes once that the encoding is a guess, with the first word that is not ASCII as an example. */
     private void reportEncoding(String text) {
-        if (!encodingReported && !isAscii(text)) {
+        if (!encodingReported && !TextNormalizer.isAscii(text)) {
             encodingReported = true;
             String example = Stream.of(text.split("[;,\\t|\"]"))
-                    .filter(word -> !isAscii(word))
+                    .filter(word -> !TextNormalizer.isAscii(word))
                     .findFirst()
                     .orElse("");
             visitor.note("encoding", file.guessedEncoding().get(), SafeText.of(example));
         }
     }
 
-    private static boolean isAscii(String text) {
-        return text.chars().allMatch(c -> c <= 127);
-    }
-
     /** Whether a line has the order and amount of the line before, in a table that has, or may have, totals of whole orders. */
     private boolean repeatsOrder(Table.Line line) {
         String last = lastOrder;
-        lastOrder = columns.orderKey(line.cells());
+        lastOrder = hints.answers().coversOrders() ? "" : columns.orderKey(line.cells());
         boolean repeated = !lastOrder.isEmpty() && lastOrder.equals(last);
-        if (repeated && !ordersRepeated && columns.hasOrderTotals()) {
-            ordersRepeated = true;
-            visitor.note("order", line.number());
+        if (repeated && columns.hasOrderTotals()) {
+            noteRepeatedOrder(line);
         }
         return repeated;
     }
@@ -256,13 +316,15 @@ final class FilePass<E extends Exception> {
     private void detectFormat(Table.Line line) {
         String day = parser.text(Field.DATE);
         Optional<Days> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
-        if (line.fault() == null) {
+        if (survey != null && line.fault() == null) {
             String amount = parser.text(Field.AMOUNT);
             detector.add(day, read, amount, line.cells(), parser.kinds().isPayment(line.cells()));
             saleLines++;
-            boolean centsInNextCell =
-                    columns.textAfter(Field.AMOUNT, line.cells()).matches("\\d{2}");
-            splitAmounts += file.hasCommas() && amount.matches("\\d+") && centsInNextCell ? 1 : 0;
+            boolean isSplit = file.hasCommas()
+                    && splitAmounts == saleLines - 1
+                    && amount.matches("\\d+")
+                    && columns.textAfter(Field.AMOUNT, line.cells()).matches("\\d{2}");
+            splitAmounts += isSplit ? 1 : 0;
         }
         if (format.carried() && !day.isEmpty()) {
             dateAbove = read.flatMap(days -> days.in(format.order())).orElse(null);

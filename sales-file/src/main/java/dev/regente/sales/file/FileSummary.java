@@ -36,6 +36,7 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
     private final IntConsumer progress;
     private int badCount;
     private int voidedCount;
+    private int skippedCount;
     private boolean damaged;
 
     /**
@@ -67,6 +68,10 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
         progress.accept(1);
         if (line.reason().equals(EntryKinds.VOIDED)) {
             voidedCount++;
+            return;
+        }
+        if (line.reason().equals(EntryKinds.SKIPPED)) {
+            skippedCount++;
             return;
         }
         badCount++;
@@ -108,6 +113,11 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
     /** Returns the number of sales that are marked as voided in the file; they are left out. */
     public int voidedCount() {
         return voidedCount;
+    }
+
+    /** Returns the number of lines with a value that the user said to skip. */
+    public int skippedCount() {
+        return skippedCount;
     }
 
     public List<Note> notes() {

@@ -1,10 +1,12 @@
 package dev.regente.sales.file;
 
 import dev.regente.sales.table.Table;
+import java.util.regex.Pattern;
 
 /** Thrown for a line that is not a valid sale. */
 final class InvalidLine extends Exception {
     private static final long serialVersionUID = 1L;
+    private static final Pattern WIDE_GAP = Pattern.compile("\\s{10,}");
 
     private final String reason;
     private final String value;
@@ -15,9 +17,22 @@ final class InvalidLine extends Exception {
      * @param value the wrong value in the line, or an empty text
      */
     InvalidLine(String reason, String detail, String value) {
-        super(detail.replace("{}", "'" + SafeText.of(value) + "'"), null, false, false);
+        super(detail.replace("{}", "'" + shown(value) + "'"), null, false, false);
         this.reason = reason;
-        this.value = SafeText.of(value);
+        this.value = shown(value);
+    }
+
+    /** Shortens wide gaps, so that the text after them is still shown. */
+    private static String shown(String value) {
+        return SafeText.of(WIDE_GAP.matcher(value).replaceAll(" … "));
+    }
+
+    String reason() {
+        return reason;
+    }
+
+    String value() {
+        return value;
     }
 
     BadLine at(Table.Line line) {

@@ -1,5 +1,6 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.TextNormalizer;
@@ -7,8 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Finds columns that say whether money came in or went out, such as C and D, whatever their heading is. */
 final class MoneyOut {
@@ -29,15 +30,14 @@ final class MoneyOut {
             List.of("in", "out"),
             List.of("+", "-"));
 
+    private static final Pattern EXTRAS = Pattern.compile("[.()]|(?<=^\\w) ?[-=:].*");
+
+    private final Cache<String> plain = new Cache<>(MoneyOut::normalize);
     private final Map<Integer, Set<String>> texts = new HashMap<>();
 
     MoneyOut(Columns columns) {
-        for (int i = 0; i < columns.header().size(); i++) {
-            Optional<Field> field = columns.field(i);
-            if (field.isEmpty() || field.get() == Field.KIND) {
-                texts.put(i, new HashSet<>());
-            }
-        }
+        columns.unknown().forEach(index -> texts.put(index, new HashSet<>()));
+        columns.indexes(Field.KIND).forEach(index -> texts.put(index, new HashSet<>()));
     }
 
     /** Adds a line. A column with a third text is none of these. */
@@ -45,7 +45,7 @@ final class MoneyOut {
         texts.entrySet().removeIf(column -> {
             String text = Columns.cell(cells, column.getKey());
             return !text.isEmpty()
-                    && column.getValue().add(normalize(text))
+                    && column.getValue().add(plain.apply(text))
                     && column.getValue().size() > 2;
         });
     }
@@ -66,6 +66,8 @@ final class MoneyOut {
 
     /** Returns a text without punctuation and, after a letter, its explanation: {@code D - Débito} is {@code d}. */
     static String normalize(String text) {
-        return TextNormalizer.normalize(text).replaceAll("[.()]|(?<=^\\w) ?[-=:].*", "");
+        return text.isEmpty()
+                ? text
+                : EXTRAS.matcher(TextNormalizer.normalize(text)).replaceAll("");
     }
 }

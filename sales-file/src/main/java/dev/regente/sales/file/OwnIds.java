@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The ids that the lines of a file bring with them. Keeps only hashes, so that a file with a million lines fits into a small heap.
+ * The ids that the lines of a file bring with them.
  *
  * <p>Such an id is often the number of a receipt, and each till counts its own ones, perhaps from one again every day. Then two sales have
  * the same id, and the servers would take the second one for a repetition of the first.
@@ -16,48 +16,22 @@ final class OwnIds {
     /** The length from which an id is not the number of a receipt, but one like a UUID. */
     private static final int UNIQUE_LENGTH = 16;
 
-    /** A hash table with two places for each id: its hash, and that of its line. Zero is a free place. */
-    private long[] table = new long[2048];
+    /** The hash of the line of each id. */
+    private final HashTable lines = new HashTable();
 
-    private int size;
     private final List<String> counters = new ArrayList<>();
     private String repeated;
 
     /** Adds the id of a line. */
     void add(String id, String line) {
         long own = HashedTexts.hash(line);
-        int place = find(HashedTexts.hash(id));
-        if (table[place] == 0) {
-            table[place] = HashedTexts.hash(id);
-            table[place + 1] = own;
+        long earlier = lines.putIfAbsent(id, own);
+        if (earlier == 0) {
             if (isCounter(id) && counters.size() < MAX_COUNTERS) {
                 counters.add(id);
             }
-            if (++size > table.length / 4) {
-                grow();
-            }
-        } else if (table[place + 1] != own && repeated == null) {
+        } else if (earlier != own && repeated == null) {
             repeated = id;
-        }
-    }
-
-    private int find(long id) {
-        int place = (int) (id & (table.length / 2 - 1)) * 2;
-        while (table[place] != 0 && table[place] != id) {
-            place = (place + 2) % table.length;
-        }
-        return place;
-    }
-
-    private void grow() {
-        long[] old = table;
-        table = new long[old.length * 2];
-        for (int i = 0; i < old.length; i += 2) {
-            if (old[i] != 0) {
-                int place = find(old[i]);
-                table[place] = old[i];
-                table[place + 1] = old[i + 1];
-            }
         }
     }
 

@@ -119,8 +119,9 @@ final class RepeatedTables {
     }
 
     /** Ends a part at a title or at repeated headings. */
-    void end(String title) {
+    void end(String line) {
         end();
+        String title = TextNormalizer.beginning(line);
         current.titled = true;
         current.summary |= SUMMARY.matcher(title).matches();
         current.selection |= SELECTION.matcher(title).matches();

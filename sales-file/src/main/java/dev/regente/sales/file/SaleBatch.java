@@ -25,7 +25,17 @@ public record SaleBatch(List<SalesFile.Row> rows) {
                 content.append(Objects.requireNonNullElse(field, "")).append('\n');
             }
             if (row.hasDetails() || row.details().original() != null) {
-                content.append(row.details()).append('\n');
+                SaleDetails details = row.details();
+                // servers keep the ids of batches, so this text never changes
+                content.append("SaleDetails[returned=")
+                        .append(details.returned())
+                        .append(", original=")
+                        .append(details.original())
+                        .append(", payment=")
+                        .append(details.payment())
+                        .append(", customer=")
+                        .append(details.customer())
+                        .append("]\n");
             }
         }
         return UUID.nameUUIDFromBytes(content.toString().getBytes(StandardCharsets.UTF_8));
@@ -40,7 +50,7 @@ public record SaleBatch(List<SalesFile.Row> rows) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("id", row.id());
         fields.put("store", row.store());
-        fields.put("amount", row.amount().replaceFirst("^-", ""));
+        fields.put("amount", row.amount().startsWith("-") ? row.amount().substring(1) : row.amount());
         fields.put("date", row.date());
         fields.put("seller", row.seller());
         fields.put("product", row.product());

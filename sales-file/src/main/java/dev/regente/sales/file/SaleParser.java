@@ -1,5 +1,6 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Answers.Meaning;
 import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
@@ -7,6 +8,7 @@ import dev.regente.sales.table.Field;
 import dev.regente.sales.table.Money;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TableFile;
+import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
@@ -23,11 +25,17 @@ final class SaleParser {
     private static final int NOTE_LIMIT = 200;
     private static final int PAYMENT_LIMIT = 40;
     private static final int CUSTOMER_LIMIT = 100;
+    private static final int ID_LIMIT = 64;
 
     private static final Pattern OTHER_CURRENCY = Pattern.compile("(?i)[€£]|eur|us\\$|usd");
 
     /** An amount with cents. */
     private static final Pattern CENTS = Pattern.compile("[\\d.,]*\\d[.,]\\d{2}");
+
+    /** An amount with one separator and three digits after it. */
+    private static final Pattern THREE_DECIMALS = Pattern.compile("[^.,]*+(?<=\\d)[.,]\\d{3}[^\\d.,]*+");
+
+    private static final Pattern SPACES = Pattern.compile("\\s++");
 
     /** Fields that never contain an amount. */
     private static final Set<Field> WORDS = Set.of(Field.PAYMENT, Field.CUSTOMER, Field.STATUS, Field.KIND);
@@ -38,7 +46,7 @@ final class SaleParser {
     private static final Pattern EXPONENT = Pattern.compile("(\\d)[.,](\\d+)[eE]\\+(\\d{1,2})");
 
     /** A code that a spreadsheet converted to a number, so that its last digits are lost. */
-    private static final String DAMAGED_CODE = ".*\\d[.,]?\\d*[eE]\\+\\d{2}.*";
+    private static final String DAMAGED_CODE = ".*\\d[.,]?[eE]\\+\\d{2}.*";
 
     private final TableFile file;
     private final Columns columns;
@@ -55,7 +63,10 @@ final class SaleParser {
 
     private final EntryKinds kinds;
     private Table.Line line;
-    private String currency = "";
+    private final ValueAnswers meanings;
+
+    /** The currency of all sales; empty until a line names one, if the user leaves that to the file. */
+    private String currency;
 
     SaleParser(TableFile file, Catalog catalog, SalesFile.Hints hints) {
         this.file = file;
@@ -64,6 +75,8 @@ final class SaleParser {
         this.hints = hints;
         latestDate = LocalDate.now(hints.zone()).plusDays(1);
         kinds = new EntryKinds(columns);
+        meanings = new ValueAnswers(columns, hints.answers());
+        currency = hints.answers().isGuessing() ? "" : hints.answers().currency();
         boolean utc = columns.hasTimesInUtc();
         days = new Cache<>(text -> Days.parseCell(utc ? Days.inUtc(text) : text, file.uses1904Dates(), hints.zone()));
         stores = new Cache<>(catalog::findStore);
@@ -85,6 +98,10 @@ final class SaleParser {
         return kinds;
     }
 
+    ValueAnswers meanings() {
+        return meanings;
+    }
+
     Optional<Days> parseDate(String written) {
         return days.apply(written);
     }
@@ -97,13 +114,20 @@ final class SaleParser {
      */
     SalesFile.Row parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLine {
         checkFields(format);
+        Meaning meaning = meanings.meaning(line.cells());
+        if (meaning == Meaning.SKIP) {
+            throw new InvalidLine(EntryKinds.SKIPPED, "this line is skipped", "");
+        }
         String store = store();
-        BigDecimal amount = amount(format);
+        BigDecimal amount = amount(format, meaning);
         String given = text(Field.ID);
-        if (!given.isEmpty() && !given.matches("[A-Za-z0-9._-]{1,64}")) {
+        if (!given.isEmpty() && !FileIdentity.OWN_ID.matcher(given).matches()) {
             throw new InvalidLine("bad-id", "{} is no id like a UUID", given);
         }
         String original = text(Field.ORIGINAL);
+        if (original.length() > ID_LIMIT) {
+            throw new InvalidLine("bad-id", "{} is no id like a UUID", original);
+        }
         if (!original.isEmpty() && amount.signum() > 0) {
             throw new InvalidLine("no-return", "only a return, with an amount below zero, names an original sale", "");
         }
@@ -159,8 +183,10 @@ final class SaleParser {
 
     /** Whether a separator inside a text seems to have moved the amount to the next column. */
     private boolean isShifted(FileFormat format) {
+        String after = columns.textAfter(Field.AMOUNT, line.cells());
         if (file.isWorkbook()
-                || !CENTS.matcher(columns.textAfter(Field.AMOUNT, line.cells())).matches()) {
+                || !TextNormalizer.hasDigit(after, '0')
+                || !CENTS.matcher(after).matches()) {
             return false;
         }
         Optional<Field> next = columns.fieldAfter(Field.AMOUNT);
@@ -197,15 +223,15 @@ final class SaleParser {
     }
 
     /** Returns the amount, which is negative for a return. */
-    private BigDecimal amount(FileFormat format) throws InvalidLine {
+    private BigDecimal amount(FileFormat format, Meaning meaning) throws InvalidLine {
         String written = text(Field.AMOUNT);
         BigDecimal amount = columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
-        if (OTHER_CURRENCY.matcher(written).find()) {
+        if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
             throw otherCurrency(written);
         }
-        if (amount.signum() == 0 || written.matches("00\\d+")) {
-            boolean doubtful = amount.signum() != 0
-                    || (written.matches(".*\\d[.,]\\d{3}\\D*") && !written.matches(".*[.,].*[.,].*"));
+        if (amount.signum() == 0 || (written.startsWith("00") && written.matches("00\\d+"))) {
+            boolean doubtful =
+                    amount.signum() != 0 || THREE_DECIMALS.matcher(written).matches();
             throw doubtful
                     ? new InvalidLine(
                             "unclear-amount",
@@ -216,9 +242,10 @@ final class SaleParser {
         String other = currencies.apply(text(Field.CURRENCY));
         currency = currency.isEmpty() ? other : currency;
         if (!other.isEmpty() && !other.equals(currency)) {
-            throw otherCurrency(text(Field.CURRENCY));
+            throw new InvalidLine("other-currency", "{} is not the currency of the shop", text(Field.CURRENCY));
         }
-        return kinds.signed(amount, line.cells(), format);
+        return kinds.signed(
+                amount, meaning == null ? line.cells() : meanings.unexplained(line.cells()), format, meaning);
     }
 
     private static InvalidLine otherCurrency(String written) {
@@ -246,7 +273,7 @@ final class SaleParser {
     }
 
     private String seller() throws InvalidLine {
-        String written = expandExponent(text(Field.SELLER));
+        String written = expandExponent(TextNormalizer.beginning(text(Field.SELLER)));
         if (written.isEmpty() && hints.seller() != null) {
             written = hints.seller();
         }
@@ -271,6 +298,9 @@ final class SaleParser {
 
     /** Converts a number such as 3.4567890123E+10 to its digits if none of them is lost. */
     private static String expandExponent(String written) {
+        if (written.indexOf('+') < 0) {
+            return written;
+        }
         Matcher number = EXPONENT.matcher(written);
         return number.matches() && number.group(2).length() == Integer.parseInt(number.group(3))
                 ? number.group(1) + number.group(2)
@@ -288,9 +318,21 @@ final class SaleParser {
 
     private String oneLine(Field field) {
         String text = text(field);
-        return text.chars().anyMatch(Character::isISOControl)
-                ? text.replaceAll("\\s*[\\r\\n]+\\s*", " ").replaceAll("\\p{Cntrl}", " ")
+        return hasControl(text)
+                ? SPACES.matcher(text)
+                        .replaceAll(
+                                gap -> gap.group().contains("\n") || gap.group().contains("\r") ? " " : "$0")
+                        .replaceAll("\\p{Cntrl}", " ")
                 : text;
+    }
+
+    private static boolean hasControl(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isISOControl(text.charAt(i))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Shortens a text. Web shops write whole sentences into these fields, and their beginning is enough. */

@@ -1,7 +1,9 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
+import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.FileContent;
 import dev.regente.sales.table.Money;
@@ -39,6 +41,12 @@ public final class SalesFile {
     /** The reason of an {@link UnusableFile} whose ids belong to sales of another file. They may be the same sales or others. */
     public static final String IDS_USED = "file-ids-used";
 
+    /** The reason of an {@link UnusableFile} with {@link Doubt}s, which {@link Hints#answers} settle. */
+    public static final String IN_DOUBT = "file-doubt";
+
+    /** The lines from which to guess the formats, so that one reading of a long file usually confirms them. */
+    private static final int SAMPLE_LINES = 200;
+
     /** How often to read a file to detect its formats; two or three times are enough for all known files. */
     private static final int MAX_ATTEMPTS = 10;
 
@@ -46,14 +54,19 @@ public final class SalesFile {
     private final Hints hints;
     private final Catalog catalog;
     private FileFormat format = FileFormat.DEFAULT;
-    private FileIdentity identity;
     private OwnIds ownIds;
-    /** Null until the file has been checked. */
-    private FileIdentity.Digests digests;
+    private List<Doubt> doubts = List.of();
+    private List<Breakdown> breakdowns = List.of();
+
+    /** The readings of the headings that may give the ids, and what each found; empty until the file has been checked. */
+    private List<FileIdentity> identities = List.of();
+
+    private FileIdentity identity;
     /** The digest that gives the ids of the sales. */
     private String digest;
-    /** The place of the first sale without an id of its own; null if there is none. */
-    private String firstPlace;
+
+    /** The sales by the values of a column that has few, and no known meaning. */
+    public record Breakdown(String column, List<Doubt.Choice> values) {}
 
     /**
      * A sale and its line number, counted from one. Null stands for a value that is not given.
@@ -80,6 +93,11 @@ public final class SalesFile {
             return new Row(line, other, store, amount, date, seller, product, note, text, details);
         }
 
+        /** Returns this sale without the text of its line, which may be long. */
+        public Row withoutText() {
+            return new Row(line, id, store, amount, date, seller, product, note, "", details);
+        }
+
         /** Returns this sale without payment and customer. */
         public Row withoutDetails() {
             SaleDetails less = new SaleDetails(details.returned(), details.original(), null, null);
@@ -101,7 +119,8 @@ public final class SalesFile {
      * @param store the store of lines without one
      * @param seller the seller of lines without one
      * @param zone the time zone of the shop
-     * @param renamed other names for some headings, which decide what their columns mean
+     * @param renamed other names for some headings, which decide what their columns mean; unlike answers, they change generated ids
+     * @param answers the roles of columns and the meanings of values
      */
     public record Hints(
             String sheet,
@@ -110,7 +129,8 @@ public final class SalesFile {
             String store,
             String seller,
             ZoneId zone,
-            Map<String, String> renamed) {
+            Map<String, String> renamed,
+            Answers answers) {
         /** No hints: everything is detected from the file. */
         public static final Hints NONE = new Hints(null, null, null, null, null);
 
@@ -119,16 +139,33 @@ public final class SalesFile {
             this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of());
         }
 
+        /** Creates hints without answers. */
+        public Hints(
+                String sheet,
+                Charset encoding,
+                Days.Order order,
+                String store,
+                String seller,
+                ZoneId zone,
+                Map<String, String> renamed) {
+            this(sheet, encoding, order, store, seller, zone, renamed, Answers.NONE);
+        }
+
+        /** Returns these hints with other answers. */
+        public Hints with(Answers given) {
+            return new Hints(sheet, encoding, order, store, seller, zone, renamed, given);
+        }
+
         /** Returns these hints with another order of day and month. */
         public Hints with(Days.Order answer) {
-            return new Hints(sheet, encoding, answer, store, seller, zone, renamed);
+            return new Hints(sheet, encoding, answer, store, seller, zone, renamed, answers);
         }
 
         /** Returns these hints without the column of this heading. */
         public Hints ignoring(String heading) {
             Map<String, String> names = new HashMap<>(renamed);
             names.put(heading, "");
-            return new Hints(sheet, encoding, order, store, seller, zone, names);
+            return new Hints(sheet, encoding, order, store, seller, zone, names, answers);
         }
     }
 
@@ -172,43 +209,99 @@ public final class SalesFile {
     public static SalesFile open(FileContent content, Hints hints, Catalog catalog) throws IOException {
         EnumSet<Field> needed =
                 hints.store() == null ? EnumSet.of(Field.STORE, Field.AMOUNT) : EnumSet.of(Field.AMOUNT);
-        TableFile file = new TableFile(content, needed, hints.sheet(), hints.encoding(), hints.renamed());
+        TableFile file =
+                new TableFile(content, needed, hints.sheet(), hints.encoding(), hints.renamed(), hints.answers());
         if (catalog.needsSeller() && hints.seller() == null && !file.columns().has(Field.SELLER)) {
-            throw new UnusableFile("file-seller");
+            throw new UnusableFile("file-seller").withHeadings(file.columns().header());
         }
         return new SalesFile(file, hints, catalog);
     }
 
     /**
-     * Reads the file to detect its formats. The ids of its sales are not known yet, and null.
+     * Reads the file to detect its formats and its {@link #doubts}. The ids of its sales are not known yet, and null.
      *
      * @param visitors creates a visitor for each attempt: the file is read again if its end shows that another format is right
      * @return the visitor of the last attempt
      */
     public <V extends Visitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
+        List<Columns> idColumns = file.columnsForIds();
+        format = guessFormat();
         Money.Decimals detected = Money.Decimals.UNKNOWN;
         for (int attempt = 1; ; attempt++) {
             V visitor = visitors.get();
-            FilePass<RuntimeException> pass = new FilePass<>(file, hints, catalog, format, null, visitor);
-            FileFormat better = pass.run();
+            FilePass<RuntimeException> pass = new FilePass<>(file, hints, catalog, format, idColumns, null, visitor);
+            FileFormat better = pass.run(Integer.MAX_VALUE);
             if (better.decimals() == Money.Decimals.UNKNOWN) {
                 // only a total may have shown the decimal separator; the next attempt leaves that line out
                 better = better.with(detected);
             }
             detected = better.decimals();
             if (better.equals(format) || attempt == MAX_ATTEMPTS) {
-                identity = pass.identity();
-                ownIds = pass.ownIds();
-                if (ownIds.repeated() != null) {
-                    throw unclearIds(IDS_REPEATED, ownIds.repeated());
-                }
-                firstPlace = pass.firstPlace();
-                digests = identity.digests();
-                digest = digests.sales();
+                conclude(pass);
                 addNotes(visitor);
                 return visitor;
             }
             format = better;
+        }
+    }
+
+    private FileFormat guessFormat() throws IOException {
+        try {
+            FileFormat sample = new FilePass<RuntimeException>(file, hints, catalog, format, List.of(), null, row -> {})
+                    .run(file.headerLine() + SAMPLE_LINES);
+            return new FileFormat(
+                    sample.order(),
+                    sample.dated(),
+                    format.carried(),
+                    sample.decimals() == Money.Decimals.UNKNOWN ? format.decimals() : sample.decimals(),
+                    sample.fields(),
+                    sample.paymentKinds(),
+                    format.repeatedTables(),
+                    sample.moneyOut());
+        } catch (UnusableFile e) {
+            return format; // the whole file decides
+        }
+    }
+
+    private void conclude(FilePass<?> pass) throws UnusableFile {
+        Survey survey = pass.survey();
+        if (file.columns().isAmountUnclear()) {
+            throw file.columns()
+                    .refusal()
+                    .orElseThrow()
+                    .withDoubts(survey.amountDoubt().stream().toList());
+        }
+        ownIds = pass.ownIds();
+        if (ownIds.repeated() != null) {
+            throw unclearIds(IDS_REPEATED, ownIds.repeated());
+        }
+        doubts = hints.answers().isGuessing() ? List.of() : survey.doubts();
+        breakdowns = survey.breakdowns();
+        identities = pass.identities();
+        use(identities.get(0));
+    }
+
+    private void use(FileIdentity chosen) {
+        identity = chosen;
+        digest = chosen.digests().sales();
+    }
+
+    /** Returns the questions about the file that {@link #check} found. */
+    public List<Doubt> doubts() {
+        return doubts;
+    }
+
+    /** Returns the sums by the values of columns that have few, and gave no reason for doubt. */
+    public List<Breakdown> breakdowns() {
+        return breakdowns;
+    }
+
+    /** Throws if a doubt stops the import. */
+    public void requireCertain() throws UnusableFile {
+        if (doubts.stream().anyMatch(Doubt::stops)) {
+            throw new UnusableFile(IN_DOUBT)
+                    .withHeadings(file.columns().header())
+                    .withDoubts(doubts);
         }
     }
 
@@ -230,9 +323,14 @@ public final class SalesFile {
         }
     }
 
-    /** Reads the file in the formats that {@link #check} detected. */
+    /**
+     * Reads the file in the formats that {@link #check} detected.
+     *
+     * @throws UnusableFile before the first line, if a doubt stops the import
+     */
     public <E extends Exception> void read(Visitor<E> visitor) throws IOException, E {
-        new FilePass<>(file, hints, catalog, format, digest, visitor).run();
+        requireCertain();
+        new FilePass<>(file, hints, catalog, format, List.of(), identity.ids(digest), visitor).run(Integer.MAX_VALUE);
     }
 
     /** Whether an id was generated here and not read from a file. */
@@ -242,6 +340,7 @@ public final class SalesFile {
 
     /** Returns the id of the import of this file: the same for the same content. */
     public UUID id() {
+        FileIdentity.Digests digests = identity.digests();
         return UUID.nameUUIDFromBytes(
                 (digest.equals(digests.sales()) ? digests.all() : digest + ":own").getBytes(StandardCharsets.UTF_8));
     }
@@ -254,6 +353,22 @@ public final class SalesFile {
      * @return whether this file was imported before, perhaps in part
      */
     <E extends Exception> boolean chooseIds(RecordedSales<E> recorded, String name) throws E {
+        for (FileIdentity each : identities) {
+            use(each);
+            if (chooseDigest(recorded, name)) {
+                return true;
+            }
+        }
+        if (identities.size() > 1) {
+            use(identities.get(0));
+            chooseDigest(recorded, name);
+        }
+        return false;
+    }
+
+    private <E extends Exception> boolean chooseDigest(RecordedSales<E> recorded, String name) throws E {
+        FileIdentity.Digests digests = identity.digests();
+        String firstPlace = identity.firstPlace();
         if (isImported(recorded, name)) {
             return true;
         }
@@ -270,6 +385,7 @@ public final class SalesFile {
         if (recorded.importedFile(id()).isPresent()) {
             return true;
         }
+        FileIdentity.Digests digests = identity.digests();
         // release 0.2 gave the same id to the imports of two tills with the same sales; only the name tells them apart
         UUID older = UUID.nameUUIDFromBytes(digests.sales().getBytes(StandardCharsets.UTF_8));
         return !digests.all().equals(digests.sales())

@@ -4,7 +4,9 @@ import dev.regente.sales.table.Cache;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.Table;
+import dev.regente.sales.table.TextNormalizer;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -65,8 +67,8 @@ final class TotalLines {
         if (!fits && stores.apply(columns.text(Field.STORE, line.cells()))) {
             return Kind.SALE;
         }
-        List<String> filled =
-                line.cells().stream().filter(cell -> !cell.isEmpty()).toList();
+        List<String> filled = new ArrayList<>(line.cells());
+        filled.removeIf(String::isEmpty);
         boolean alone = filled.size() == 1 && fits && amount.signum() > 0 && (hasMoreCells || sales > 1);
         if (alone || isTotal(line.cells(), filled, fits && sales > 1)) {
             if (fits || amount.signum() == 0) {
@@ -90,7 +92,7 @@ final class TotalLines {
 
     /** @param fits whether the amount is the sum of several sales */
     private boolean isTotal(List<String> cells, List<String> filled, boolean fits) {
-        if (fits && filled.stream().anyMatch(cell -> TOTAL_ONLY.matcher(cell).matches())) {
+        if (fits && filled.stream().anyMatch(cell -> isLabel(cell, false))) {
             return true;
         }
         String store = columns.text(Field.STORE, cells);
@@ -106,7 +108,8 @@ final class TotalLines {
     }
 
     private static boolean isLabel(String cell, boolean mayBeLonger) {
-        return TOTAL_ONLY.matcher(cell).matches()
-                || (mayBeLonger && TOTAL.matcher(cell).matches());
+        String start = TextNormalizer.beginning(cell);
+        return TOTAL_ONLY.matcher(start).matches()
+                || (mayBeLonger && TOTAL.matcher(start).matches());
     }
 }

@@ -7,6 +7,7 @@ import java.util.function.Function;
 /** Caches the results of a function for a few thousand texts, because the cells of a column are often equal. Not thread-safe. */
 public final class Cache<V> implements Function<String, V> {
     private static final int MAX_ENTRIES = 4_000;
+    private static final int MAX_KEY_LENGTH = 300;
 
     private final Function<String, V> function;
     private final Map<String, V> results = new HashMap<>();
@@ -18,6 +19,9 @@ public final class Cache<V> implements Function<String, V> {
 
     @Override
     public V apply(String text) {
+        if (text.length() > MAX_KEY_LENGTH) {
+            return function.apply(text);
+        }
         if (results.size() > MAX_ENTRIES) {
             results.clear();
         }

@@ -9,50 +9,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** The roles of a table's columns, recognised by their headings. */
 public final class Columns {
-    private static final Set<String> QUANTITIES = Set.of(
-            "quantidade", "qtd", "qtde", "quant", "quantity", "qty", "unidades", "cantidad", "cant", "menge", "anzahl");
-
-    private static final Set<String> ORDER_TOTALS = Set.of("valor do pedido", "total do pedido", "order total");
-
-    /** Headings that show that an amount belongs to one item, and not to its whole order. */
-    private static final Pattern ITEM_WORD = Pattern.compile(".*\\b(preco|price|preis|unit\\w*)\\b.*");
-
-    private static final Pattern DATE_WORD = Pattern.compile("\\b(data|date|datum|fecha|dia|day|mes|month|monat)\\b");
-
-    /** The time zone after a heading such as {@code Created (UTC)}. */
-    private static final Pattern ZONE = Pattern.compile("(.+) (utc|gmt|brt|z)(?: (\\d+).*)?");
-
-    private static final Set<String> PRICES = Set.of("preco", "price", "preis");
-
-    /** Headings of sums that may or may not be part of the amount. */
-    private static final Pattern OTHER_SUM = Pattern.compile(
-            ".*\\b(taxas?|tarifas?|fees?|tips?|gorjetas?|tax|taxes|vat|iva|"
-                    + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
-                    + "net|liquido|refund\\w*|reembols\\w*|estorn\\w*|devolvid\\w*|devoluc\\w*|trocas?|cashback|trinkgeld|rabatt)\\b.*");
-
-    /** Headings of amounts without a decimal separator: {@code 1990} is 19.90. */
-    private static final Pattern IN_CENTS = Pattern.compile(".*\\b(centavos?|cents?|centimos?)\\b.*");
-
-    /** Headings in files of card terminals, and of sums by the way of payment, where debit and credit are kinds of cards. */
-    private static final Pattern CARD = Pattern.compile(
-            "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
-
     /** An amount as in bank statements: {@code 50,00 D}. */
     private static final Pattern DEBIT_OR_CREDIT = Pattern.compile("(?i)([^a-z]*\\d[.,]\\d{2})\\s*(c|cr|d|dr|db)");
-
-    /** Headings of the two columns of a table that writes the money that came in and the money that went out apart. */
-    private static final Pattern MONEY_IN = Pattern.compile(
-            "(valor )?(a )?(cred|creditos?|credits?|entradas?|haben|haber|abonos?|ingresos?|(money|paid) in)");
-
-    private static final Pattern MONEY_OUT = Pattern.compile(
-            "(valor )?(a )?(deb|debitos?|debits?|saidas?|salidas?|soll|debe|cargos?|egresos?|(money|paid) out)");
 
     /** Fields that may have several columns; their texts are joined. */
     private static final Set<Field> JOINED_FIELDS = Set.of(
@@ -74,6 +39,7 @@ public final class Columns {
     private final Map<Field, Integer> ranks = new EnumMap<>(Field.class);
 
     private final List<String> header;
+    private final List<String> labels;
     private final List<String> names;
     private final List<Integer> unknown;
     private final boolean instalmentAmounts;
@@ -81,47 +47,52 @@ public final class Columns {
     private final boolean mayHaveOrderTotals;
     private final boolean[] partsOfId;
 
+    /** The roles that the user gave, by column; null as a role ignores the column. */
+    private final Map<Integer, Field> answered = new TreeMap<>();
+
+    private UnusableFile refusal;
+    private boolean amountUnclear;
+
     /**
      * @param header the headings as they are in the file
      * @param newNames the names that decide what the columns mean
-     * @throws UnusableFile if two columns match the same field
+     * @param answers the roles that do not follow from the names; each must name a column of this table
      */
-    Columns(List<String> header, List<String> newNames) throws UnusableFile {
+    Columns(List<String> header, List<String> newNames, List<Answers.Column> answers) {
         this.header = List.copyOf(header);
-        names = newNames.stream().map(Columns::normalize).toList();
+        labels = Labels.all(header);
+        names = newNames.stream().map(Headings::normalize).toList();
+        answers.forEach(answer -> answered.put(Labels.find(header, answer.label()), answer.role()));
         for (Field field : Field.values()) {
-            int rank = 0;
-            List<Integer> found = findIndexes(field, rank);
-            while (found.isEmpty() && rank < 2) {
-                found = findIndexes(field, ++rank);
-            }
-            if (found.size() > 1 && !JOINED_FIELDS.contains(field)) {
-                String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
-                throw new UnusableFile("file-columns", both).withHeadings(header);
-            }
-            indexes.put(field, found);
-            ranks.put(field, rank);
+            findColumns(field);
         }
         if (!has(Field.AMOUNT)) {
-            indexes.put(Field.AMOUNT, moneyInAndOut(names));
+            indexes.put(
+                    Field.AMOUNT,
+                    Headings.moneyInAndOut(names).stream().anyMatch(answered::containsKey)
+                            ? List.of()
+                            : Headings.moneyInAndOut(names));
             ranks.put(Field.AMOUNT, 1);
             if (has(Field.AMOUNT) && hasCards()) {
-                throw cardsOrEntries();
+                refuse(cardsOrEntries(), false);
             }
         }
         unknown = IntStream.range(0, names.size())
-                .filter(i -> indexes.values().stream().noneMatch(found -> found.contains(i)))
+                .filter(i ->
+                        !answered.containsKey(i) && indexes.values().stream().noneMatch(found -> found.contains(i)))
                 .boxed()
                 .toList();
         instalmentAmounts = unknown.stream()
                 .anyMatch(i -> names.get(i).matches("(valor|amount|preco).*\\b(parcela|instal+ment)\\b.*"));
         amountsInCents = has(Field.AMOUNT)
-                && IN_CENTS.matcher(normalize(heading(Field.AMOUNT))).matches();
+                && Headings.IN_CENTS
+                        .matcher(Headings.normalize(heading(Field.AMOUNT)))
+                        .matches();
         mayHaveOrderTotals = has(Field.AMOUNT)
                 && names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\btotal\\b.*")
                 && names.stream()
-                        .noneMatch(name -> QUANTITIES.contains(name)
-                                || ITEM_WORD.matcher(name).matches());
+                        .noneMatch(name -> Headings.QUANTITIES.contains(name)
+                                || Headings.ITEM_WORD.matcher(name).matches());
         partsOfId = new boolean[header.size()];
         Field.OF_IDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
                 .forEach(index -> partsOfId[index] = true));
@@ -129,17 +100,78 @@ public final class Columns {
         rejectUnknownDate();
     }
 
-    /** Returns the columns of money in and money out; empty unless there is one of each. */
-    private static List<Integer> moneyInAndOut(List<String> names) {
-        List<Integer> found = Stream.of(MONEY_IN, MONEY_OUT)
-                .flatMap(heading -> IntStream.range(0, names.size())
-                        .filter(i -> heading.matcher(names.get(i)).matches())
-                        .boxed())
-                .toList();
-        boolean oneOfEach = found.size() == 2
-                && MONEY_IN.matcher(names.get(found.get(0))).matches()
-                && MONEY_OUT.matcher(names.get(found.get(1))).matches();
-        return oneOfEach ? found : List.of();
+    private void findColumns(Field field) {
+        List<Integer> found = new ArrayList<>();
+        answered.forEach((index, role) -> {
+            if (role == field) {
+                found.add(index);
+            }
+        });
+        int rank = 0;
+        if (found.isEmpty() || mayHaveSeveral(field)) {
+            List<Integer> named = findIndexes(field, rank);
+            while (named.isEmpty() && rank < 2) {
+                named = findIndexes(field, ++rank);
+            }
+            found.addAll(named);
+            found.sort(null);
+        }
+        if (found.size() > 1 && !mayHaveSeveral(field)) {
+            String both = header.get(found.get(0)) + ", " + header.get(found.get(1));
+            String answer = Answers.column(field, label(found.get(0)));
+            refuse(new UnusableFile("file-columns", both, answer), field == Field.AMOUNT);
+            found.subList(1, found.size()).clear();
+        }
+        indexes.put(field, found);
+        ranks.put(field, rank);
+    }
+
+    static boolean mayHaveSeveral(Field field) {
+        return JOINED_FIELDS.contains(field);
+    }
+
+    /** Keeps the first refusal; one about the amount only if there is no other. */
+    private void refuse(UnusableFile reason, boolean isAboutAmount) {
+        if (refusal == null || (amountUnclear && !isAboutAmount)) {
+            refusal = reason.withHeadings(header);
+            amountUnclear = isAboutAmount;
+        }
+    }
+
+    /** Returns why the table cannot be read with these headings. */
+    public Optional<UnusableFile> refusal() {
+        return Optional.ofNullable(refusal);
+    }
+
+    /** Whether the {@link #refusal} is only about the choice of the amounts, so that the table can be read to show their sums. */
+    public boolean isAmountUnclear() {
+        return amountUnclear;
+    }
+
+    /** Whether the user chose the column of this field. */
+    public boolean isAnswered(Field field) {
+        return answered.containsValue(field)
+                || (has(field) && isRenamed(indexes.get(field).get(0)));
+    }
+
+    /** Whether the user gave this column another name. */
+    public boolean isRenamed(int index) {
+        return !names.get(index).equals(Headings.normalize(header.get(index)));
+    }
+
+    /** Returns the columns of a field. */
+    public List<Integer> indexes(Field field) {
+        return indexes.get(field);
+    }
+
+    /** Returns the heading of a column without case, accents and punctuation. */
+    public String name(int index) {
+        return names.get(index);
+    }
+
+    /** Returns the name by which an answer refers to a column. */
+    public String label(int index) {
+        return labels.get(index);
     }
 
     /** Returns the refusal of a table in which debit and credit may be kinds of cards, or money out and in. */
@@ -151,40 +183,54 @@ public final class Columns {
 
     /** Whether a line has both money in and money out, which no single sale or return has. */
     public boolean hasTwoAmounts(List<String> cells) {
-        return indexes.get(Field.AMOUNT).stream()
-                        .filter(place -> isSum(cell(cells, place)))
-                        .count()
-                > 1;
+        List<Integer> found = indexes.get(Field.AMOUNT);
+        return found.size() > 1 && isSum(cell(cells, found.get(0))) && isSum(cell(cells, found.get(1)));
     }
 
     private static boolean isSum(String text) {
-        return text.matches(".*[1-9].*");
+        return TextNormalizer.hasDigit(text, '1');
     }
 
     /** Rejects an unknown date column: without a date column, all sales would silently get today's date. */
-    private void rejectUnknownDate() throws UnusableFile {
+    private void rejectUnknownDate() {
         for (int i = 0; i < names.size() && !has(Field.DATE); i++) {
-            if (DATE_WORD.matcher(names.get(i)).find()) {
-                throw new UnusableFile("file-date", header.get(i)).withHeadings(header);
+            if (!answered.containsKey(i)
+                    && Headings.DATE_WORD.matcher(names.get(i)).find()) {
+                refuse(unknownDate(i), false);
+                return;
             }
         }
     }
 
+    /** Returns the refusal of a table without a known column of dates, in which this one may have them. */
+    public UnusableFile unknownDate(int index) {
+        String label = label(index);
+        return new UnusableFile(
+                        "file-date",
+                        Answers.shown(header.get(index)),
+                        Answers.column(Field.DATE, label),
+                        Answers.column(null, label))
+                .withHeadings(header);
+    }
+
     /** Rejects a column that may hold a unit price, because the table also has a column with quantities. */
-    private void rejectUnitPrice() throws UnusableFile {
-        if (!has(Field.AMOUNT) || names.stream().noneMatch(QUANTITIES::contains)) {
+    private void rejectUnitPrice() {
+        if (!has(Field.AMOUNT)
+                || answered.containsValue(Field.AMOUNT)
+                || names.stream().noneMatch(Headings.QUANTITIES::contains)) {
             return;
         }
         int place = indexes.get(Field.AMOUNT).get(0);
         boolean total = !findIndexes(Field.AMOUNT, 1).isEmpty();
-        if (PRICES.contains(names.get(place)) || (total && ranks.get(Field.AMOUNT) == 0)) {
-            throw new UnusableFile("file-price", header.get(place)).withHeadings(header);
+        if (Headings.PRICES.contains(names.get(place)) || (total && ranks.get(Field.AMOUNT) == 0)) {
+            refuse(new UnusableFile("file-price", header.get(place)), true);
         }
     }
 
     /** Whether each line has the total of its whole order. */
     public boolean hasOrderTotals() {
-        return ORDER_TOTALS.contains(names.get(indexes.get(Field.AMOUNT).get(0)));
+        return Headings.ORDER_TOTALS.contains(
+                names.get(indexes.get(Field.AMOUNT).get(0)));
     }
 
     /** Returns a key of the order and amount of a line if the amount is, or may be, that of the whole order, else an empty text. */
@@ -195,59 +241,38 @@ public final class Columns {
                 : number + '\n' + text(Field.AMOUNT, cells);
     }
 
-    /** Whether one of these cells is a heading for {@code field}. */
-    static boolean hasHeading(Field field, List<String> cells) {
-        List<String> names = cells.stream().map(Columns::normalize).toList();
-        return names.stream().anyMatch(field::hasName)
-                || (field == Field.AMOUNT && !moneyInAndOut(names).isEmpty());
-    }
-
     /** Whether a line repeats the headings of this table, as in joined files and on printed pages. */
     public boolean isRepeatedHeader(List<String> cells) {
-        return mayBeHeader(cells) && normalized(cells).equals(normalized(header));
+        return mayBeHeader(cells) && Headings.normalized(cells).equals(Headings.normalized(header));
     }
 
     /** Whether a line has the headings of another table with amounts. */
     public boolean isOtherHeader(List<String> cells) {
-        if (!mayBeHeader(cells) || cells.stream().anyMatch(cell -> cell.matches(".*\\d.*"))) {
+        if (!mayBeHeader(cells) || cells.stream().anyMatch(cell -> TextNormalizer.hasDigit(cell, '0'))) {
             return false;
         }
-        List<String> found = normalized(cells);
+        List<String> found = Headings.normalized(cells);
         long known = found.stream()
                 .filter(name -> Arrays.stream(Field.values()).anyMatch(field -> field.hasName(name)))
                 .count();
-        return known > 1 && known * 2 >= found.size() && hasHeading(Field.AMOUNT, cells);
+        return known > 1 && known * 2 >= found.size() && Headings.hasHeading(Field.AMOUNT, cells);
     }
 
     private boolean mayBeHeader(List<String> cells) {
-        return !cells.isEmpty() && text(Field.AMOUNT, cells).chars().noneMatch(Character::isDigit);
-    }
-
-    private static List<String> normalized(List<String> cells) {
-        return cells.stream()
-                .map(Columns::normalize)
-                .filter(name -> !name.isEmpty())
-                .toList();
+        return !cells.isEmpty() && !TextNormalizer.hasDigit(text(Field.AMOUNT, cells), '0');
     }
 
     private List<Integer> findIndexes(Field field, int rank) {
         List<Integer> found = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
-            Matcher zone = ZONE.matcher(names.get(i));
+            Matcher zone = Headings.ZONE.matcher(names.get(i));
             boolean zoned = rank == 2 && field == Field.DATE && zone.matches();
-            if (zoned ? field.hasName(zone.group(1)) : field.hasName(names.get(i), rank)) {
+            if (!answered.containsKey(i)
+                    && (zoned ? field.hasName(zone.group(1)) : field.hasName(names.get(i), rank))) {
                 found.add(i);
             }
         }
         return found;
-    }
-
-    /** Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are {@code valor}. */
-    private static String normalize(String name) {
-        return TextNormalizer.normalize(name)
-                .replaceAll("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?", " ")
-                .replaceAll("[^\\p{L}\\p{N}]+", " ")
-                .strip();
     }
 
     /** Returns the role of a column, if it has one. */
@@ -269,8 +294,9 @@ public final class Columns {
 
     /** Whether the heading of the dates says that their times are in UTC. */
     public boolean hasTimesInUtc() {
-        Matcher zone =
-                has(Field.DATE) ? ZONE.matcher(names.get(indexes.get(Field.DATE).get(0))) : null;
+        Matcher zone = has(Field.DATE)
+                ? Headings.ZONE.matcher(names.get(indexes.get(Field.DATE).get(0)))
+                : null;
         return zone != null
                 && zone.matches()
                 && !zone.group(2).equals("brt")
@@ -280,9 +306,11 @@ public final class Columns {
     /** Returns the amount of a line; empty if there is none that is clear. The heading may say that it is in cents. */
     public Optional<BigDecimal> amount(List<String> cells, Money.Decimals decimals) {
         String written = text(Field.AMOUNT, cells);
-        boolean endsWithLetter = !written.isEmpty() && Character.isLetter(written.charAt(written.length() - 1));
-        Matcher bank = DEBIT_OR_CREDIT.matcher(written);
-        if (endsWithLetter && bank.matches()) {
+        boolean endsWithLetter = !written.isEmpty()
+                && written.length() <= Money.MAX_LENGTH
+                && Character.isLetter(written.charAt(written.length() - 1));
+        Matcher bank = endsWithLetter ? DEBIT_OR_CREDIT.matcher(written) : null;
+        if (bank != null && bank.matches()) {
             boolean out = bank.group(2).matches("(?i)d.?") && !written.startsWith("-");
             written = (out ? "-" : "") + bank.group(1);
         }
@@ -298,14 +326,19 @@ public final class Columns {
         return names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\b(net|liquido)\\b.*");
     }
 
+    /** Whether the heading of this column says that its amounts are prices of single items. */
+    public boolean isPrice(int index) {
+        return Headings.ITEM_WORD.matcher(names.get(index)).matches();
+    }
+
     /** Whether this column has quantities. */
     public boolean isQuantity(int index) {
-        return QUANTITIES.contains(names.get(index));
+        return Headings.QUANTITIES.contains(names.get(index));
     }
 
     /** Whether debit and credit are kinds of cards in this file. */
     public boolean hasCards() {
-        return names.stream().anyMatch(name -> CARD.matcher(name).matches());
+        return names.stream().anyMatch(name -> Headings.CARD.matcher(name).matches());
     }
 
     /** Whether a column beside the amounts has those of the instalments, so that each instalment repeats the amount of the whole sale. */
@@ -313,7 +346,7 @@ public final class Columns {
         return instalmentAmounts;
     }
 
-    /** Returns the indexes of the columns without a known role. */
+    /** Returns the indexes of the columns without a known role, except those that the user said to ignore. */
     public List<Integer> unknown() {
         return unknown;
     }
@@ -321,7 +354,7 @@ public final class Columns {
     /** Returns those of {@link #unknown} with sums, such as fees or discounts, that may or may not be part of the amount. */
     public List<Integer> otherSums() {
         return unknown.stream()
-                .filter(index -> OTHER_SUM.matcher(names.get(index)).matches())
+                .filter(index -> Headings.OTHER_SUM.matcher(names.get(index)).matches())
                 .toList();
     }
 

@@ -26,6 +26,9 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
         MONTH_FIRST
     }
 
+    /** No date with its weekday, time and zone is longer. */
+    public static final int MAX_LENGTH = 80;
+
     private static final LocalDate EPOCH = LocalDate.of(1899, 12, 30);
     private static final LocalDate EPOCH_1904 = LocalDate.of(1904, 1, 1);
     private static final int MIN_SERIAL = 20_000;
@@ -54,10 +57,10 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern WEEKDAY_AROUND =
             Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
 
-    /** The time and time zone that may follow a date. */
+    /** The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays as written. */
     private static final Pattern TIME = Pattern.compile(
-            "(?:(?<=\\d)t|[\\s,]+(?:as\\s+|at\\s+|-\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*min)?(?:\\s*([ap])\\.?m\\.?)?"
-                    + "\\s*(z|utc|gmt|[+-]00:?00)?([+-]\\d{2}(?::?\\d{2})?)?(?:\\s*[(\\[].*)?$");
+            "(?:(?<=\\d)t|[\\s,]+(?:as\\s+|at\\s+|-\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+min)?(?:\\s*+([ap])\\.?m\\.?)?"
+                    + "\\s*+(?:(z|utc|gmt|[+-]00:?00)|[a-z]{2,3}t)?([+-]\\d{2}(?::?\\d{2})?)?(?:\\s*[(\\[].*)?$");
 
     private static final Pattern UNZONED =
             Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?m\\.?)?");
@@ -67,7 +70,7 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
             Pattern.compile("(\\d{1,2})\\s?([-/. ])\\s?(\\d{1,2})\\s?\\2\\s?(\\d{4}|\\d{2})");
     private static final Pattern DIGITS = Pattern.compile("(\\d{2})(\\d{2})(\\d{4})");
     private static final Pattern DIGITS_YEAR_FIRST = Pattern.compile("((?:19|20)\\d{2})(\\d{2})(\\d{2})");
-    private static final String SEPARATOR = "(?:\\s*(?:de|of|del|[-/.,])\\s*|\\s+)+";
+    private static final String SEPARATOR = "(?:del?|of|[-/.,\\s])+";
     private static final Pattern NAMED = Pattern.compile(
             "(\\d{1,2})(?:o|a|st|nd|rd|th)?" + SEPARATOR + "([a-z]{3,10})\\.?" + SEPARATOR + "(\\d{4}|\\d{2})");
     private static final Pattern NAMED_FIRST =
@@ -82,7 +85,7 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
     /** @param zone the time zone of the shop, to which a time in UTC is converted */
     private static Optional<Days> parse(String written, ZoneId zone) {
         String text = TextNormalizer.normalize(written).strip();
-        if (text.length() > 80) {
+        if (text.length() > MAX_LENGTH) {
             return Optional.empty();
         }
         text = WEEKDAY_AROUND.matcher(text).replaceAll("");
@@ -222,7 +225,7 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
 
     /** Returns a time without a zone as a time in UTC; any other text is returned unchanged. */
     public static String inUtc(String written) {
-        return UNZONED.matcher(written).matches() ? written + " UTC" : written;
+        return written.length() <= MAX_LENGTH && UNZONED.matcher(written).matches() ? written + " UTC" : written;
     }
 
     /**
@@ -231,6 +234,9 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
      * @param zone the time zone of the shop, to which a time in UTC is converted
      */
     public static Optional<Days> parseCell(String written, boolean since1904, ZoneId zone) {
+        if (written.length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
         if (written.matches("\\d{5}([.,]\\d+)?")) {
             BigDecimal number = new BigDecimal(written.replace(',', '.'));
             return Optional.of(number)

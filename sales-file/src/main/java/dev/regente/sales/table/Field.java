@@ -113,7 +113,7 @@ public enum Field {
     }
 
     /** Whether this is any heading of a column with this role. */
-    boolean hasName(String name) {
+    public boolean hasName(String name) {
         return hasName(name, 0) || hasName(name, 1) || hasName(name, 2);
     }
 }

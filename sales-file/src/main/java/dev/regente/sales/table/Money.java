@@ -2,6 +2,8 @@ package dev.regente.sales.table;
 
 import java.math.BigDecimal;
 import java.text.Normalizer;
+import java.util.Currency;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,14 +17,21 @@ public final class Money {
         POINT
     }
 
+    /** The currency in which the sales system shows all amounts. */
+    public static final String REAL = "brl";
+
+    private static final Pattern NAMES_OF_REAL = Pattern.compile("\\b(r\\$|(brl|reais|real)\\b)");
+
     private static final int MAX_DIGITS = 8;
+
+    /** No amount is longer, even with the spaces by which a spreadsheet aligns it. */
+    public static final int MAX_LENGTH = 80;
+
+    private static final Pattern WIDE_GAP = Pattern.compile("\\s{3,}");
     private static final String CURRENCY = "(?:r\\$|brl|reais|real|\\$)";
     private static final Pattern BEFORE_BRACKETS = Pattern.compile("(?i)^" + CURRENCY + "\\s*(?=\\()");
     private static final Pattern SIGN_AND_CURRENCY =
             Pattern.compile("(?i)^(-?)\\s*" + CURRENCY + "?\\s*(-?)\\s*([\\d.,' ]+?)\\s*(-?)\\s*" + CURRENCY + "?$");
-
-    /** The format of nearly all amounts in files. */
-    private static final Pattern SIMPLE = Pattern.compile("\\d{1,8}(?:[.,]\\d{2})?");
 
     private static final Pattern CENTS = Pattern.compile("(\\d*)([.,])(\\d{1,2}|\\d{2}0{2,})");
     private static final Pattern GROUPED =
@@ -37,8 +46,12 @@ public final class Money {
      * United States: it is accepted only if the decimal separator of the file is known.
      */
     public static Optional<BigDecimal> parse(String written, Decimals decimals) {
-        if (SIMPLE.matcher(written).matches()) {
-            return Optional.of(new BigDecimal(written.replace(',', '.')).setScale(2));
+        long simple = simpleCents(written);
+        if (simple >= 0) {
+            return Optional.of(BigDecimal.valueOf(simple, 2));
+        }
+        if (!mayHaveDigit(written)) {
+            return Optional.empty();
         }
         String text = BEFORE_BRACKETS.matcher(normalize(written)).replaceFirst("");
         boolean brackets = text.startsWith("(") && text.endsWith(")");
@@ -56,6 +69,31 @@ public final class Money {
                 : parseDigits(parts.group(3), decimals).map(value -> minuses == 1 ? value.negate() : value);
     }
 
+    /** Returns the cents of an amount like 1234 or 1234,50, as nearly all in files are; -1 for any other text. */
+    private static long simpleCents(String text) {
+        int length = text.length();
+        boolean hasCents = length > 3 && (text.charAt(length - 3) == ',' || text.charAt(length - 3) == '.');
+        int digits = hasCents ? length - 3 : length;
+        if (digits == 0 || digits > MAX_DIGITS) {
+            return -1;
+        }
+        long value = 0;
+        for (int i = 0; i < length; i++) {
+            char next = text.charAt(i);
+            if (i != digits) {
+                if (next < '0' || next > '9') {
+                    return -1;
+                }
+                value = value * 10 + next - '0';
+            }
+        }
+        return hasCents ? value : value * 100;
+    }
+
+    private static boolean mayHaveDigit(String text) {
+        return TextNormalizer.hasDigit(text, '0') || !TextNormalizer.isAscii(text);
+    }
+
     /**
      * Converts an amount that a user typed to the format of the servers: {@code R$ 1.234,50} gives {@code 1234,50}. Empty if it is not an
      * amount above zero, and for the ambiguous {@code 1.234}.
@@ -67,20 +105,33 @@ public final class Money {
                 .map(amount -> decimals(written) == Decimals.COMMA ? amount.replace('.', ',') : amount);
     }
 
-    /** Returns a currency without case and punctuation; all names of the real are {@code brl}. */
+    /** Returns a currency without case and punctuation; all names of the real are {@link #REAL}. */
     public static String currency(String written) {
-        return TextNormalizer.normalize(written)
-                .replaceFirst("^\\s*(r\\$|reais|real)\\W*$", "brl")
-                .replaceAll("[^\\p{L}$\\p{Sc}]+", "");
+        String text = TextNormalizer.normalize(written);
+        if (text.matches("\\d{2,3}")) {
+            return Currency.getAvailableCurrencies().stream()
+                    .filter(currency ->
+                            currency.getNumericCode() == Integer.parseInt(text) && currency.getNumericCode() > 0)
+                    .map(currency -> currency.getCurrencyCode().toLowerCase(Locale.ROOT))
+                    .sorted()
+                    .findFirst()
+                    .orElse("");
+        }
+        return NAMES_OF_REAL.matcher(text).find() ? REAL : text.replaceAll("[^\\p{L}$\\p{Sc}]+", "");
     }
 
     private static String normalize(String written) {
+        if (written.length() > MAX_LENGTH) {
+            return "";
+        }
         // full-width digits, non-breaking spaces and the typographic minus
-        return Normalizer.normalize(written, Normalizer.Form.NFKC)
+        String text = Normalizer.normalize(written, Normalizer.Form.NFKC)
                 .replace('\u2212', '-')
                 .replace('\u2013', '-')
                 .replace('\u2019', '\'')
                 .strip();
+        // a pattern would try every way to divide a gap among its parts
+        return WIDE_GAP.matcher(text).replaceAll("  ");
     }
 
     private static Optional<BigDecimal> parseDigits(String digits, Decimals decimals) {
@@ -114,7 +165,7 @@ public final class Money {
     /** Returns the decimal separator of this amount if it is certain. */
     public static Decimals decimals(String written) {
         int last = written.length() - 3;
-        if (last > 0 && SIMPLE.matcher(written).matches()) {
+        if (last > 0 && simpleCents(written) >= 0) {
             char sign = written.charAt(last);
             return sign == ',' ? Decimals.COMMA : sign == '.' ? Decimals.POINT : Decimals.UNKNOWN;
         }

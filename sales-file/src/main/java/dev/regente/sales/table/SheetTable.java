@@ -5,8 +5,12 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.reader.Cell;
@@ -26,42 +30,71 @@ final class SheetTable implements Table {
     /** Spreadsheets keep 15 digits; all further ones come from the binary fraction. */
     private static final MathContext PRECISION = new MathContext(15, RoundingMode.HALF_UP);
 
-    private static final Pattern NO_FORMAT = Pattern.compile("\"[^\"]*\"|\\[[^\\]]*]|\\\\.|_.|\\*.");
+    private static final Pattern NO_FORMAT = Pattern.compile("\"[^\"]*+\"|\\[[^\\[\\]]*+]|\\\\.|_.|\\*.");
     private static final Pattern TWO_DECIMALS = Pattern.compile("0[.]00(?![0#?])");
 
+    /** In characters: the longest text that Excel allows in a cell, and the other cells of a sale. */
+    private static final int MAX_ROW_LENGTH = 40_000;
+
+    /** A number with more zeros than this is written with its exponent, and so is no amount. */
+    private static final int MAX_EXPONENT = 330;
+
+    private final Limits limits;
     private final ReadableWorkbook workbook;
     private final Stream<Row> stream;
     private final Iterator<Row> rows;
+    private final Cache<Boolean> dateFormats = new Cache<>(SheetTable::showsDate);
     private int number;
-    private long cellsLeft;
+    private int rowCount;
+    private long cellCount;
+    private long characters;
 
-    private SheetTable(ReadableWorkbook workbook, Sheet sheet, int maxLines) throws IOException {
-        cellsLeft = (long) maxLines * MAX_COLUMNS;
+    private SheetTable(ReadableWorkbook workbook, Sheet sheet, Limits limits) throws IOException {
+        this.limits = limits;
         this.workbook = workbook;
         stream = sheet.openStream();
         rows = stream.iterator();
     }
 
-    /** Returns the names of the visible sheets. */
-    static List<String> sheets(FileContent file) throws IOException {
-        try (ReadableWorkbook workbook = open(file)) {
-            return workbook.getSheets()
-                    .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
-                    .map(Sheet::getName)
-                    .toList();
-        }
-    }
+    /** A workbook whose parts are within the limits. */
+    static final class Book {
+        private final FileContent file;
+        private final WorkbookCheck check;
+        private final Set<String> checkedSheets = new HashSet<>();
 
-    static SheetTable open(FileContent file, String name) throws IOException {
-        ReadableWorkbook workbook = open(file);
-        try {
-            return new SheetTable(
-                    workbook,
-                    workbook.findSheet(name).orElseThrow(() -> new UnusableFile("file-sheet", name, "")),
-                    file.maxLines());
-        } catch (IOException | RuntimeException e) {
-            workbook.close();
-            throw unusable(e);
+        Book(FileContent file) throws IOException {
+            this.file = file;
+            try {
+                check = new WorkbookCheck(file);
+            } catch (IOException | RuntimeException e) {
+                throw unusable(e);
+            }
+        }
+
+        /** Returns the names of the visible sheets. */
+        List<String> sheets() throws IOException {
+            try (ReadableWorkbook workbook = open(file)) {
+                return workbook.getSheets()
+                        .filter(sheet -> sheet.getVisibility() == SheetVisibility.VISIBLE)
+                        .map(Sheet::getName)
+                        .filter(Objects::nonNull)
+                        .toList();
+            }
+        }
+
+        SheetTable openSheet(String name) throws IOException {
+            ReadableWorkbook workbook = open(file);
+            try {
+                Sheet sheet = workbook.findSheet(name).orElseThrow(() -> new UnusableFile("file-sheet", name, ""));
+                if (!checkedSheets.contains(name)) {
+                    check.checkSheet(sheet.getId());
+                    checkedSheets.add(name);
+                }
+                return new SheetTable(workbook, sheet, file.limits());
+            } catch (IOException | RuntimeException e) {
+                workbook.close();
+                throw unusable(e);
+            }
         }
     }
 
@@ -81,8 +114,10 @@ final class SheetTable implements Table {
     }
 
     private static IOException unusable(Exception e) {
-        if (e instanceof UnusableFile known) {
-            return known;
+        for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+            if (cause instanceof UnusableFile known) {
+                return known;
+            }
         }
         UnusableFile unusable = new UnusableFile("file-workbook");
         unusable.initCause(e);
@@ -97,17 +132,23 @@ final class SheetTable implements Table {
             }
             Row row = rows.next();
             // some programs omit the row numbers
-            number = Math.max(number + 1, row.getRowNum());
+            number = Math.max(number + 1, Math.min(row.getRowNum(), Integer.MAX_VALUE / 2));
+            limits.checkLine(++rowCount);
+            cellCount += row.getCellCount();
+            Limits.check("cells", cellCount, (long) limits.lines() * MAX_COLUMNS);
             int count = Math.min(row.getCellCount(), MAX_COLUMNS);
-            cellsLeft -= row.getCellCount();
-            if (cellsLeft < 0) {
-                throw new UnusableFile("file-too-large");
-            }
             List<String> cells = new ArrayList<>(count);
+            int length = 0;
             for (int i = 0; i < count; i++) {
                 Cell cell = row.getCell(i);
-                cells.add(cell == null ? "" : TextTable.clean(text(cell)));
+                String text = cell == null ? "" : text(cell);
+                length += text.length();
+                Limits.check("row", length, MAX_ROW_LENGTH);
+                cells.add(TextTable.clean(text));
             }
+            // many cells can share one long text
+            characters += length;
+            Limits.check("unpacked", characters, limits.unpackedBytes());
             return new Line(number, cells, String.join(";", cells), null);
         } catch (RuntimeException e) {
             throw unusable(e);
@@ -123,6 +164,12 @@ final class SheetTable implements Table {
         if (!(value instanceof BigDecimal amount)) {
             return value.toString();
         }
+        if (amount.signum() == 0) {
+            return "0";
+        }
+        if (Math.abs((long) amount.precision() - amount.scale()) > MAX_EXPONENT) {
+            return cell.getRawValue();
+        }
         String format = cell.getDataFormatString();
         if (isDate(cell.getDataFormatId(), format) && Days.isSerial(amount)) {
             return Days.ofSerial(amount, workbook.isDate1904()).toString();
@@ -135,13 +182,16 @@ final class SheetTable implements Table {
     }
 
     /** Whether a format is a built-in date format, or shows a day or a year. */
-    private static boolean isDate(Integer id, String format) {
+    private boolean isDate(Integer id, String format) {
         if (id != null && ((id >= 14 && id <= 17) || id == 22 || (id >= 27 && id <= 36) || (id >= 50 && id <= 58))) {
             return true;
         }
-        return format != null
-                && !format.equalsIgnoreCase("General")
-                && NO_FORMAT.matcher(format).replaceAll("").matches("(?is).*[dy].*");
+        return format != null && dateFormats.apply(format);
+    }
+
+    private static boolean showsDate(String format) {
+        String codes = NO_FORMAT.matcher(format).replaceAll("").toLowerCase(Locale.ROOT);
+        return !format.equalsIgnoreCase("General") && (codes.contains("d") || codes.contains("y"));
     }
 
     private static boolean shownWithTwoDecimals(Integer id, String format) {

@@ -17,7 +17,12 @@ public interface Table extends Closeable {
     record Line(int number, List<String> cells, String text, String fault) {
         /** Whether the line is readable and all its cells are empty. */
         public boolean isBlank() {
-            return fault == null && cells.stream().allMatch(String::isEmpty);
+            for (String cell : cells) {
+                if (!cell.isEmpty()) {
+                    return false;
+                }
+            }
+            return fault == null;
         }
     }
 

@@ -1,36 +1,30 @@
 package dev.regente.sales.table;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A file with a table. The constructor detects its format and finds the headings; then the table can be opened any number of times. */
 public final class TableFile {
-    private static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
     private static final char[] SEPARATORS = {';', '\t', ',', '|'};
     private static final int MAX_HEADER_LINES = 50;
 
-    /** The first byte of most accented letters in UTF-8. In Windows-1252 the second one is a symbol that does not follow a letter. */
-    private static final int UTF8_LEAD = 0xC3;
-
-    /** Letters in the encodings of MS-DOS and old Macs; in Windows-1252 they are symbols that do not follow a letter. */
-    private static final String OTHER_LETTERS =
-            "\u0081\u0082\u0083\u0084\u0086\u0087\u0088\u0089\u008B\u008D\u008F\u0090\u0098\u009B\u009D";
-
     private final FileContent content;
     private final Map<String, String> renamed;
+    private final Answers answers;
     private final Set<Field> requiredFields;
     private Charset charset;
+    private SheetTable.Book book;
     private String sheet;
     private List<String> sheets = List.of();
     private char separator = ';';
@@ -47,14 +41,21 @@ public final class TableFile {
      * @param sheet the sheet of a workbook, by name or number; null for the first
      * @param charset the encoding of text; null to detect it
      * @param renamed other names for some headings, which decide what their columns mean
+     * @param answers what the user says about the columns
      * @throws UnusableFile if the file has no such table; the message says what it has
      */
     public TableFile(
-            FileContent content, Set<Field> requiredFields, String sheet, Charset charset, Map<String, String> renamed)
+            FileContent content,
+            Set<Field> requiredFields,
+            String sheet,
+            Charset charset,
+            Map<String, String> renamed,
+            Answers answers)
             throws IOException {
         this.content = content;
         this.requiredFields = requiredFields;
         this.renamed = renamed;
+        this.answers = answers;
         byte[] start = readStart();
         if (start.length == 0) {
             throw new UnusableFile("file-empty");
@@ -63,7 +64,7 @@ public final class TableFile {
             chooseSheet(sheet);
         } else {
             rejectOtherFormats(start);
-            this.charset = charset != null ? charset : detectCharset(start);
+            this.charset = charset != null ? charset : Encodings.detect(content, start);
             hasByteOrderMark = start[0] == (byte) 0xEF;
             chooseSeparator();
         }
@@ -90,7 +91,8 @@ public final class TableFile {
     }
 
     private void chooseSheet(String name) throws IOException {
-        sheets = SheetTable.sheets(content);
+        book = new SheetTable.Book(content);
+        sheets = book.sheets();
         if (sheets.isEmpty()) {
             throw new UnusableFile("file-empty");
         }
@@ -117,12 +119,13 @@ public final class TableFile {
             if (columns != null) {
                 return;
             }
-            closest = closest.filter(names -> names.size() > 1).or(() -> other);
+            closest = closest.filter(names -> words(names) >= words(other.orElse(List.of())))
+                    .or(() -> other);
         }
         throw noHeader(closest);
     }
 
-    /** Searches for the headings. Without success, returns the first line that might have been meant as headings. */
+    /** Searches for the headings. Without success, returns the line that was most likely meant as headings. */
     private Optional<List<String>> findHeader(Table opened) throws IOException {
         List<String> closest = null;
         try (Table table = opened) {
@@ -137,15 +140,70 @@ public final class TableFile {
                     throw new UnusableFile("file-quote", String.valueOf(line.number()));
                 }
                 if (isHeader(line.cells())) {
-                    columns = new Columns(line.cells(), withNewNames(line.cells()));
+                    columns = columns(line.cells());
                     headerText = line.text();
                     headerLine = line.number();
                     return Optional.empty();
                 }
-                closest = closest == null && line.fault() == null ? line.cells() : closest;
+                closest = line.fault() == null && (closest == null || words(line.cells()) > words(closest))
+                        ? line.cells()
+                        : closest;
             }
         }
         return Optional.ofNullable(closest);
+    }
+
+    private static long words(List<String> cells) {
+        return cells.stream()
+                .filter(cell -> !cell.isEmpty() && !TextNormalizer.hasDigit(cell, '0'))
+                .count();
+    }
+
+    private Columns columns(List<String> header) throws UnusableFile {
+        List<String> labels = new ArrayList<>(answers.oncePer().stream().toList());
+        answers.columns().forEach(column -> labels.add(column.label()));
+        answers.values().forEach(value -> labels.add(value.column()));
+        for (String label : new LinkedHashSet<>(labels)) {
+            content.limits().checkTime();
+            if (Labels.find(header, label) < 0) {
+                throw new UnusableFile("file-no-column", Answers.shown(label), listed(header)).withHeadings(header);
+            }
+        }
+        Columns found = new Columns(header, withNewNames(header), answers.columns());
+        if (found.refusal().isPresent() && !found.isAmountUnclear()) {
+            throw found.refusal().get();
+        }
+        if (!requiredFields.stream().allMatch(found::has)) {
+            throw noHeader(Optional.of(header));
+        }
+        return found;
+    }
+
+    /**
+     * Returns the readings of the headings from which earlier imports of this file may have their generated ids. The first one does not
+     * depend on the answers, unless they say which column has ids of its own. A second one is that of release 0.3 after a user had given
+     * the answers by renaming the columns, in the file or on the page.
+     */
+    public List<Columns> columnsForIds() {
+        List<String> header = columns.header();
+        List<String> names = new ArrayList<>(withNewNames(header));
+        List<Integer> ownIds = new Columns(header, names, List.of()).indexes(Field.ID);
+        if (!ownIds.equals(columns.indexes(Field.ID))) {
+            rename(names, Field.ID);
+        }
+        List<String> plain = List.copyOf(names);
+        answers.columns().forEach(answer -> names.set(Labels.find(header, answer.label()), ""));
+        Field.OF_IDS.stream().filter(columns::isAnswered).forEach(field -> rename(names, field));
+        return Stream.of(plain, names)
+                .distinct()
+                .map(each -> new Columns(header, each, List.of()))
+                .toList();
+    }
+
+    /** Gives the columns of a field its first name, and takes that from all others. */
+    private void rename(List<String> names, Field field) {
+        new Columns(columns.header(), names, List.of()).indexes(field).forEach(index -> names.set(index, ""));
+        columns.indexes(field).forEach(index -> names.set(index, field.name()));
     }
 
     /** Whether this is the line that tells Excel the separator, such as {@code sep=;}. */
@@ -155,7 +213,19 @@ public final class TableFile {
 
     private boolean isHeader(List<String> cells) {
         List<String> names = withNewNames(cells);
-        return requiredFields.stream().allMatch(field -> Columns.hasHeading(field, names));
+        return requiredFields.stream().allMatch(field -> Headings.hasHeading(field, names) || isAnswered(field, cells));
+    }
+
+    private boolean isAnswered(Field field, List<String> cells) {
+        return answers.columns().stream()
+                .filter(answer -> answer.role() == field)
+                .anyMatch(answer -> {
+                    int index = Labels.find(cells, answer.label());
+                    // a number fits any line, also a title
+                    return index >= 0
+                            && (!answer.label().startsWith("#")
+                                    || (words(cells) > 1 && !cells.get(index).isEmpty()));
+                });
     }
 
     private List<String> withNewNames(List<String> cells) {
@@ -166,68 +236,26 @@ public final class TableFile {
         if (closest.isEmpty()) {
             return new UnusableFile("file-empty");
         }
-        String found = String.join(
-                ", ", closest.get().stream().filter(name -> !name.isEmpty()).toList());
-        found = found.length() > 100 ? found.substring(0, 100) + "..." : found;
         String more = sheets.size() > 1 ? " (--sheet: " + String.join(", ", sheets) + ")" : "";
-        return new UnusableFile("file-header", found + more).withHeadings(closest.get());
+        return new UnusableFile("file-header", listed(closest.get()) + more).withHeadings(closest.get());
     }
 
-    /** Detects UTF-16 by its byte-order mark or zeros. Any other text is UTF-8 if the whole file is valid UTF-8, else Windows-1252. */
-    private Charset detectCharset(byte[] start) throws IOException {
-        int first = start[0] & 0xFF;
-        int second = start.length > 1 ? start[1] & 0xFF : 1;
-        if ((first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF)) {
-            return StandardCharsets.UTF_16;
-        }
-        if (first == 0 || second == 0) {
-            return first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
-        }
-        try (Reader text = new InputStreamReader(content.open(), StandardCharsets.UTF_8.newDecoder())) {
-            char[] buffer = new char[65_536];
-            while (text.read(buffer) >= 0) {
-                // only checks that the whole file is valid UTF-8
-            }
-            return StandardCharsets.UTF_8;
-        } catch (CharacterCodingException e) {
-            rejectOtherEncodings();
-            return WINDOWS_1252;
-        }
-    }
-
-    private void rejectOtherEncodings() throws IOException {
-        try (InputStream in = new BufferedInputStream(content.open())) {
-            int before = 0;
-            boolean euro = false;
-            for (int next = in.read(); next >= 0; next = in.read()) {
-                // a euro sign inside a word is the Ç of MS-DOS
-                boolean letters = euro && Character.isLetter(next);
-                euro = next == 0x80 && Character.isLetter(before);
-                if (letters || (OTHER_LETTERS.indexOf(next) >= 0 && Character.isLetter(before))) {
-                    throw new UnusableFile("file-encoding");
-                }
-                if (before == UTF8_LEAD && next >= 0x80 && next < 0xC0 && next != 0xA0) {
-                    throw new UnusableFile("file-encodings");
-                }
-                before = next;
-            }
-        }
+    private static String listed(List<String> header) {
+        String found = String.join(
+                ", ", header.stream().filter(name -> !name.isEmpty()).toList());
+        return found.length() > 100 ? found.substring(0, 100) + "..." : found;
     }
 
     /** Opens the whole table, including all lines above the headings. */
     public Table open() throws IOException {
         return sheet != null
-                ? SheetTable.open(content, sheet)
+                ? book.openSheet(sheet)
                 : new TextTable(
                         new InputStreamReader(content.open(), charset),
+                        content.limits(),
                         separator,
                         columns == null ? 0 : columns.width(),
                         columns == null ? "" : headerText);
-    }
-
-    /** Returns the number of lines at which reading stops with an error. */
-    public int maxLines() {
-        return content.maxLines();
     }
 
     /** Returns the names of the sheets; none if this is no workbook. */
@@ -250,7 +278,9 @@ public final class TableFile {
 
     /** Returns the encoding if it is a guess, which may be wrong. */
     public Optional<String> guessedEncoding() {
-        return WINDOWS_1252.equals(charset) ? Optional.of(charset.displayName(Locale.ROOT)) : Optional.empty();
+        return Encodings.WINDOWS_1252.equals(charset)
+                ? Optional.of(charset.displayName(Locale.ROOT))
+                : Optional.empty();
     }
 
     /** Returns the selected sheet if the workbook has several. */

@@ -23,6 +23,7 @@ final class TextTable implements Table {
     private static final String END = "\u0001";
 
     private final Reader in;
+    private final Limits limits;
     private final char separator;
     private final int width;
     private final String header;
@@ -32,15 +33,17 @@ final class TextTable implements Table {
     private int position;
     private int filled;
     private int number;
+    private int records;
     private boolean truncated;
 
     /**
      * @param width the number of columns in the headings; 0 until the headings are found
      * @param header the line with the headings; empty until they are found
      */
-    TextTable(Reader in, char separator, int width, String header) {
+    TextTable(Reader in, Limits limits, char separator, int width, String header) {
         this.header = header;
         this.in = in;
+        this.limits = limits;
         this.separator = separator;
         this.width = width;
         csv = CsvReader.builder().fieldSeparator(separator).trimWhitespacesAroundQuotes(true);
@@ -53,6 +56,7 @@ final class TextTable implements Table {
             return null;
         }
         number++;
+        limits.checkLine(++records);
         String plain = withoutMark(text);
         String mark = number > 1 && plain.length() < text.length() ? "\uFEFF" : "";
         text = withoutJoinedHeader(plain);

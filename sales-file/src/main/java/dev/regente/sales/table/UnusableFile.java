@@ -10,6 +10,7 @@ public final class UnusableFile extends IOException {
     private final String reason;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();
+    private transient List<Doubt> doubts = List.of();
 
     /**
      * @param reason the key of the message, {@code problem.KEY} in the view's bundles
@@ -30,6 +31,16 @@ public final class UnusableFile extends IOException {
     /** Returns the headings of the file, if a user can solve this by saying what a column means. */
     public List<String> headings() {
         return headings;
+    }
+
+    /** Adds the questions whose answers make the file usable. */
+    public UnusableFile withDoubts(List<Doubt> found) {
+        doubts = List.copyOf(found);
+        return this;
+    }
+
+    public List<Doubt> doubts() {
+        return doubts;
     }
 
     public String reason() {

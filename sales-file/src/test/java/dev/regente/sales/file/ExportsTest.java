@@ -1,77 +1,126 @@
 package dev.regente.sales.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.UnusableFile;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The files in {@code exports.txt}: each gives the right sales, or is refused for the right reason. */
+/** The files in {@code exports.txt}: each gives the right sales, asks the right question, or is refused for the right reason. */
 class ExportsTest {
-    private static final Catalog STORES =
-            Catalog.of(List.of(new Place("centro", "Loja do Centro"), new Place("sul", "Praça Sul")), List.of());
+    private static final String KINDS =
+            "Data;Tipo;Valor/2026-03-05;Venda;100,00/2026-03-05;Venda;20,00/2026-03-06;Bônus;5,00";
 
-    @TempDir
-    private Path directory;
+    static List<Export> exports() {
+        return Export.all("exports.txt");
+    }
 
-    static Stream<Arguments> exports() throws Exception {
-        try (InputStream in = ExportsTest.class.getResourceAsStream("exports.txt")) {
-            String text = new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("<BOM>", "\uFEFF");
-            return Stream.of(text.split("(?m)^== ")).skip(1).map(part -> {
-                String[] first = part.lines().findFirst().orElseThrow().split(" \\| ");
-                return Arguments.of(
-                        first[1],
-                        first[0],
-                        part.substring(part.indexOf('\n') + 1).strip());
-            });
-        }
+    /** A slash stands for a line break. */
+    private static byte[] file(String text) {
+        return text.replace('/', '\n').getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static List<String> sums(List<Doubt.Choice> choices) {
+        return choices.stream()
+                .map(choice -> choice.text() + " " + choice.lines() + " " + choice.sum())
+                .toList();
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("exports")
-    void exportIsReadByWhatItMeans(String what, String expected, String text) throws Exception {
-        Path file = Files.writeString(directory.resolve("export.csv"), text);
+    void exportIsReadByWhatItMeans(Export export) throws Exception {
+        String[] steps = export.expected().split(" then --|: ", -1);
 
-        assertThat(result(file)).as("%s%n%s", what, text).isEqualTo(expected);
+        assertThat(Upload.result(export.bytes(), List.of())).as(export.text()).isEqualTo(steps[0]);
+        if (steps.length > 1) {
+            assertThat(Upload.result(export.bytes(), List.of(steps[1].split(" --", -1))))
+                    .as(export.text())
+                    .isEqualTo(steps[2]);
+        }
     }
 
     @Test
     void columnInCentsThatUserChoosesIsReadAsCents() throws Exception {
-        Path file = Files.writeString(
-                directory.resolve("export.csv"),
-                "data;valor_centavos;item\n01/03/2026;1990;Pão\n02/03/2026;500;Café\n");
+        byte[] file = file("data;valor_centavos;item/2026-03-01;1990;Pão/2026-03-02;500;Café");
         Map<String, String> chosen = Map.of("valor_centavos", "valor");
         SalesFile.Hints hints = new SalesFile.Hints(null, null, null, "centro", null, ZoneId.of("UTC"), chosen);
 
-        assertThat(result(file, hints)).isEqualTo("2 sales, 24.90");
+        assertThat(Upload.check(file, hints).result()).isEqualTo("2 sales, 24.90");
+        assertThat(Upload.result(file, List.of("column=amount=valor_centavos"))).isEqualTo("2 sales, 24.90");
     }
 
-    private static String result(Path file) throws Exception {
-        return result(file, new SalesFile.Hints(null, null, null, "centro", null));
+    @Test
+    void fileInDoubtGivesNoSalesButCountsSumsAndAnswers() throws Exception {
+        Upload upload = Upload.check(file(KINDS), List.of());
+
+        assertThatThrownBy(upload::rows).hasMessageContaining(SalesFile.IN_DOUBT);
+        assertThat(sums(upload.file().doubts().get(0).choices())).containsExactly("Venda 2 120.00", "Bônus 1 5.00");
+        assertThat(upload.offeredAnswers()).containsExactly("sale=Tipo=Bônus", "return=Tipo=Bônus", "skip=Tipo=Bônus");
     }
 
-    private static String result(Path file, SalesFile.Hints hints) throws Exception {
-        try {
-            FileSummary found = SalesFile.open(file, hints, STORES)
-                    .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
-            for (BadLine line : found.bad()) {
-                return "line " + line.line() + " " + line.reason();
-            }
-            return found.all().count() + " sales, " + found.all().total();
-        } catch (UnusableFile e) {
-            return e.reason();
+    @Test
+    void guessCountsWhatIsNotKnownAsSale() throws Exception {
+        assertThat(Upload.result(file(KINDS), List.of(Answers.GUESS))).isEqualTo("3 sales, 125.00");
+        assertThat(Upload.result(file("Currency,Amount/USD,5.00"), List.of(Answers.GUESS)))
+                .isEqualTo("1 sales, 5.00");
+    }
+
+    @Test
+    void answeredColumnAsksAgainOnlyAtNewValue() throws Exception {
+        List<String> saved = List.of("skip=Tipo=bonus", "sale=Tipo=Balcão");
+
+        assertThat(Upload.result(file("Tipo;Valor/Balcão;9,00/Bônus;5,00/Estorno;2,00"), saved))
+                .isEqualTo("2 sales, 7.00");
+        assertThat(Upload.check(file("Tipo;Valor/Balcão;9,00/Prêmio;5,00"), saved)
+                        .offeredAnswers())
+                .containsExactly("sale=Tipo=Prêmio", "return=Tipo=Prêmio", "skip=Tipo=Prêmio");
+    }
+
+    @Test
+    void unknownColumnOfFewValuesIsShownWithItsSums() throws Exception {
+        Upload upload = Upload.check(file("Canal;Valor/Feira;9,00/Site;5,00/Feira;1,00"), List.of());
+
+        assertThat(upload.result()).isEqualTo("3 sales, 15.00");
+        assertThat(sums(upload.file().breakdowns().get(0).values())).containsExactly("Feira 2 10.00", "Site 1 5.00");
+    }
+
+    @Test
+    void twoKnownColumnsOfAmountsAreShownWithTheirSums() {
+        assertThatThrownBy(() -> Upload.check(file("Valor bruto;Valor líquido/10,00;9,00/20,00;18,00"), List.of()))
+                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(
+                                sums(e.doubts().get(0).choices()))
+                        .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
+    }
+
+    @Test
+    void rareKindAmongManyValuesIsFound() throws Exception {
+        StringBuilder text = new StringBuilder("Tipo;Valor");
+        for (int i = 0; i < 500; i++) {
+            text.append("/Venda ").append(i).append(";1,00");
         }
+
+        assertThat(Upload.result(file(text.toString()), List.of())).isEqualTo("500 sales, 500.00");
+        assertThat(Upload.result(file(text + "/Bônus;5,00"), List.of())).isEqualTo("asks values Tipo");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skip=Typ=Bônus", "column=date=#4", "once-per=Pedido"})
+    void answerAboutMissingColumnIsRefused(String answer) throws Exception {
+        assertThat(Upload.result(file(KINDS), List.of(answer))).isEqualTo("file-no-column");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "skip=Tipo", "column=Valor", "column=price=Valor", "once-per", "currency=", "yes"})
+    void textThatIsNoAnswerIsRefused(String text) {
+        assertThatThrownBy(() -> Answers.NONE.and(List.of(text))).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -216,17 +216,17 @@ class SalesFileFormatsTest {
             value = {
                 "<html><table><tr><td>loja                      | file-html",
                 "loja;valor/sul;5,00                            | file-seller",
-                "loja;total;valor total;vendedor/sul;5;5;Zé     | file-columns [total, valor total]",
+                "loja;total;valor total;vendedor/sul;5;5;Zé     | file-columns [total, valor total, column=amount=total]",
                 "loja,valor,nota,vendedor/sul,10,50,Zé          | file-commas",
                 "loja;qtd;preço;vendedor/sul;2;5,00;Zé          | file-price",
                 "loja;qtd;valor;total;vendedor/sul;2;5;10;Zé    | file-price",
-                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | file-date [Data do movimento]",
+                "loja;valor;vendedor;Data do movimento/sul;5;Zé; | file-date [Data do movimento, column=date=Data do movimento",
                 "filial;quanto/sul;5                            | file-header [filial, quanto]"
             })
     void unusableFileIsRejectedWithReason(String text, String message) {
         assertThatThrownBy(() -> read(text, StandardCharsets.UTF_8))
-                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.getMessage())
-                        .contains(message));
+                .isInstanceOfSatisfying(
+                        UnusableFile.class, e -> assertThat(e.getMessage()).contains(message));
     }
 
     @Test

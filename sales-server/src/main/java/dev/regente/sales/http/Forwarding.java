@@ -119,7 +119,10 @@ final class Forwarding {
         byte[] body = exchange.body();
         boolean readOnly = exchange.method().equals("GET");
         HttpRequest.Builder request = HttpRequest.newBuilder(target(exchange, coordinator))
-                .timeout(REQUEST_TIMEOUT)
+                .timeout(
+                        exchange.path().equals(ImportRoutes.PATH)
+                                ? REQUEST_TIMEOUT.plus(ImportRoutes.DEADLINE)
+                                : REQUEST_TIMEOUT)
                 .header(HOPS_HEADER, Integer.toString(hops(exchange) + 1))
                 .header(SECRET_HEADER, secret)
                 .method(exchange.method(), HttpRequest.BodyPublishers.ofByteArray(body));

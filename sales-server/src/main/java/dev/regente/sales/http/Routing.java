@@ -63,6 +63,16 @@ final class Routing {
                 exchange, call, "true".equals(exchange.queryParam("stale")), true, System.nanoTime() + MAX_HOLD_NANOS));
     }
 
+    /** Like {@link #onCoordinatorOrStale}, but no second coordinator gets the request: it may be what stopped the first. */
+    Routes.Route forUpload(Call call) {
+        return exchange -> route(new Request(
+                exchange,
+                call,
+                "true".equals(exchange.queryParam("stale")),
+                false,
+                System.nanoTime() + MAX_HOLD_NANOS));
+    }
+
     /** Answers the request, redirects or forwards it, or holds it until a coordinator is known. */
     private CompletableFuture<Void> route(Request request) {
         Exchange exchange = request.exchange();

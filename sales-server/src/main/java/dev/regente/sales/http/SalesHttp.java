@@ -204,7 +204,7 @@ public final class SalesHttp implements AutoCloseable {
                 .postFile(
                         "/api/import-preview",
                         ImportRoutes.MAX_FILE_BYTES,
-                        routing.onCoordinatorOrStale(new ImportRoutes(services, api)::preview))
+                        routing.forUpload(new ImportRoutes(services, api, workers)::preview))
                 .post("/api/imports/{id}/void", routing.onCoordinator(batches::voidImport))
                 .post("/api/imports/{id}/restore", routing.onCoordinator(batches::restoreImport))
                 .post("/api/chains", routing.onCoordinator(catalog::addChain))

@@ -8,6 +8,8 @@ import dev.regente.sales.domain.Period;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.file.RecordedSales;
+import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.UnusableFile;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +17,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 
 /** The recorded sales that a user may see: sellers see their own, managers all. */
-record VisibleSales(SalesView view, Caller caller) implements RecordedSales<RuntimeException> {
+record VisibleSales(SalesView view, Caller caller, Limits limits) implements RecordedSales<UnusableFile> {
     private static final int PAGE = 500;
 
     @Override
@@ -34,13 +36,14 @@ record VisibleSales(SalesView view, Caller caller) implements RecordedSales<Runt
     }
 
     @Override
-    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
+    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws UnusableFile {
         Optional<Cpf> seller =
                 isManager() ? Optional.empty() : Optional.of(caller.user().cpf());
         SaleFilter filter = new SaleFilter(
                 new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());
         List<SalesView.Listed> page = view.list(filter, PAGE);
         while (!page.isEmpty()) {
+            limits.checkTime();
             page.forEach(listed -> each.accept(recorded(listed.sale())));
             page = page.size() < PAGE ? List.of() : view.list(filter.after(page.get(PAGE - 1)), PAGE);
         }

@@ -3,6 +3,7 @@
 
 import { make, show } from './dom.js';
 import { openDialog, needs } from './dialog.js';
+import { breakdowns, questions, savedAnswers, saveAnswers } from './import-doubts.js';
 import { failed, get, session } from './login.js';
 import { ask, Refusal } from './nodes.js';
 import { day, hasText, money, number, onLanguage, problem, say } from './words.js';
@@ -11,10 +12,8 @@ import './import-words.js';
 const MAX_BYTES = 4 * 1024 * 1024;
 const MILLIS = 60000;
 const ENCODINGS = ['UTF-8', 'windows-1252', 'IBM850', 'x-MacRoman'];
-/** The meanings of a column, each with the heading that says so. */
-const ROLES = { '': '', amount: 'amount', store: 'store', date: 'date', seller: 'seller', product: 'product', note: 'note', payment: 'payment',
-  customer: 'customer', kind: 'type', side: 'debit credit', refunded: 'amount refunded', status: 'status', paid: 'paid', voided: 'voided', id: 'id',
-  original: 'original', order: 'order', currency: 'currency' };
+const ROLES = ['', 'amount', 'store', 'date', 'seller', 'product', 'note', 'payment', 'customer', 'kind', 'side', 'refunded', 'status', 'paid', 'voided',
+  'id', 'original', 'order', 'currency'];
 const SINGLE = ['amount', 'store', 'date', 'seller', 'id', 'original'];
 
 /** The same element for all files, so that it keeps showing the name. Without a value, the same file can be chosen again. */
@@ -30,6 +29,10 @@ let sellers = [];
 let imports = [];
 let file = null;
 let choices = {};
+let answers = [];
+/** Whether the saved answers for this file's headings were looked up, and whether there were any. */
+let layout = 'unknown';
+let keepLayout = true;
 let preview = null;
 let skipBad = false;
 let status = '';
@@ -48,22 +51,25 @@ const note = (error) => failed(error, report);
 /** Asks the server what the file contains. Only the answer to the last question counts. */
 async function read() {
   const own = ++reading;
-  const { columns, ...given } = choices;
   const query = new URLSearchParams({ file: file.name.slice(0, 100), zone: Intl.DateTimeFormat().resolvedOptions().timeZone ?? '' });
   if (!query.get('zone')) query.delete('zone');
-  for (const [name, value] of Object.entries(given)) if (value) query.set(name, value);
-  if (Object.keys(columns).length > 0) query.set('columns', JSON.stringify(columns));
+  for (const [name, value] of Object.entries(choices)) if (value) query.set(name, value);
+  if (answers.length > 0) query.set('answers', JSON.stringify(answers));
   busy = true;
   report(say('import.reading'));
   try {
+    // a file is sent only once, so this finds a node that is up
+    await ask('/api/cluster');
     const answer = await ask('/api/import-preview?' + query, { method: 'POST', body: file, token: session()?.token, millis: MILLIS });
     if (own !== reading) return;
     preview = answer;
     status = '';
+    if (layout === 'unknown' && headings().length > 0) useSavedAnswers();
   } catch (error) {
     if (own !== reading) return;
     preview = null;
-    note(error);
+    if (error.reason === 'answer-lost') report(say('import.lost'));
+    else note(error);
   } finally {
     if (own === reading) {
       busy = false;
@@ -72,10 +78,36 @@ async function read() {
   }
 }
 
+const headings = () => preview.unusable?.headings ?? preview.columns.map((column) => column.heading);
+
+function useSavedAnswers() {
+  const saved = savedAnswers(headings());
+  layout = saved.length > 0 ? 'saved' : 'new';
+  answers = [...saved, ...answers];
+  if (saved.length > 0) read();
+}
+
+function forgetAnswers() {
+  saveAnswers(headings(), []);
+  layout = 'new';
+  answers = [];
+  read();
+}
+
+function addAnswer(text) {
+  if (text.startsWith('column=')) setRole(text.split('=').slice(2).join('='), text.split('=')[1]);
+  else {
+    answers.push(text);
+    read();
+  }
+}
+
 function choose(chosen) {
   if (!chosen || busy) return;
   file = chosen;
-  choices = { columns: {} };
+  choices = {};
+  answers = [];
+  layout = 'unknown';
   preview = null;
   skipBad = false;
   if (file.size > MAX_BYTES) report(say('import.too-large'));
@@ -84,17 +116,21 @@ function choose(chosen) {
 
 function correct(name, value) {
   choices[name] = value;
+  if (name === 'sheet') {
+    answers = [];
+    layout = 'unknown';
+  }
   read();
 }
 
-/** Gives a column a meaning. Another column with the same one loses it, if only one column can have it. */
-function setRole(heading, role) {
-  if (SINGLE.includes(role)) {
-    for (const other of preview.columns ?? []) if (other.role === role && other.heading !== heading) choices.columns[other.heading] = '';
-    for (const [other, name] of Object.entries(choices.columns)) if (name === ROLES[role] && other !== heading) choices.columns[other] = '';
-  }
-  if (role === 'auto') delete choices.columns[heading];
-  else choices.columns[heading] = ROLES[role];
+/** Returns the role that an answer gives to the column with this label. */
+const answeredRole = (label) => [...ROLES, 'ignore'].find((role) => answers.includes(`column=${role}=${label}`));
+
+/** Gives a column a role. Another column with the same one loses it, if only one column can have it. */
+function setRole(label, role) {
+  const earlier = `column=${answeredRole(label)}=${label}`;
+  answers = answers.filter((text) => text !== earlier && !(SINGLE.includes(role) && text.startsWith(`column=${role}=`)));
+  if (role !== 'auto') answers.push(`column=${role || 'ignore'}=${label}`);
   read();
 }
 
@@ -104,6 +140,7 @@ async function record() {
   const { batches, left } = preview;
   const token = session()?.token;
   let done = 0;
+  if (keepLayout) saveAnswers(headings(), answers);
   busy = true;
   report(say('import.progress', number(0), number(left)));
   try {
@@ -199,33 +236,43 @@ function controls() {
 }
 
 function columnsTable(columns, isOpen) {
-  const roles = [...(columns.some((column) => column.role === 'auto') ? ['auto'] : []), ...Object.keys(ROLES)].map((role) => [role, say('role.' + role)]);
-  const row = ({ heading, role }, index) => make('tr', {}, make('th', { scope: 'row', id: 'import-heading-' + index }, heading), make('td', {},
-    make('select', { 'aria-labelledby': 'import-heading-' + index, disabled: busy, onchange: (event) => setRole(heading, event.target.value) },
+  const roles = [...(columns.some((column) => column.role === 'auto') ? ['auto'] : []), ...ROLES].map((role) => [role, say('role.' + role)]);
+  const row = ({ heading, label, role }, index) => make('tr', {}, make('th', { scope: 'row', id: 'import-heading-' + index }, heading), make('td', {},
+    make('select', { 'aria-labelledby': 'import-heading-' + index, disabled: busy, onchange: (event) => setRole(label, event.target.value) },
       ...roles.map(([key, text]) => make('option', { value: key, selected: key === role }, text)))));
   return make('details', { open: isOpen }, make('summary', {}, say('import.columns')), make('p', { class: 'soft' }, say('import.columns.help')),
     make('table', {}, make('thead', {}, make('tr', {}, make('th', { scope: 'col' }, say('import.heading')), make('th', { scope: 'col' }, say('import.role')))),
       make('tbody', {}, ...columns.filter((column) => column.heading !== '').map(row))));
 }
 
-const NAMES = Object.fromEntries(Object.entries(ROLES).map(([role, heading]) => [heading, role]));
-
 /** Asks whether the ids of a file are those of other sales, because each till may count its own. */
-function idButtons(reason, heading) {
+function idButtons(reason, heading, label) {
   const button = (key, onclick) => make('button', { type: 'button', disabled: busy, onclick }, say(key, heading));
   const isUsed = reason === 'file-ids-used';
   return make('p', { class: 'buttons' },
     button(isUsed ? 'import.ids.others' : 'import.ids.ignore', () => {
       if (isUsed) choices.alike = 'true';
-      setRole(heading, '');
+      setRole(label, '');
     }),
     isUsed ? button('import.ids.same', () => correct('ids', 'same')) : null);
 }
 
-function unusable({ reason, values = [], headings = [] }) {
-  const columns = headings.map((heading) => ({ heading, role: NAMES[choices.columns[heading]] ?? 'auto' }));
-  return [make('p', { class: 'error', role: 'alert' }, say('import.' + reason, ...values)),
-    reason.startsWith('file-ids-') ? idButtons(reason, values[0]) : null, columns.length > 0 ? columnsTable(columns, true) : null];
+function unusable({ reason, values = [], headings: found = [], labels = [] }) {
+  const role = (label) => answeredRole(label)?.replace('ignore', '') ?? 'auto';
+  const columns = found.map((heading, index) => ({ heading, label: labels[index], role: role(labels[index]) }));
+  const doubts = preview.doubts ?? [];
+  return [make('p', { class: 'error', role: 'alert' }, say('import.' + reason, ...values)), ...questions(doubts, busy, addAnswer),
+    reason.startsWith('file-ids-') ? idButtons(reason, values[0], labels[found.indexOf(values[0])]) : null,
+    columns.length > 0 ? columnsTable(columns, doubts.length === 0 && reason !== 'file-seller') : null];
+}
+
+function layoutControls() {
+  if (answers.length === 0) return null;
+  return make('div', {}, layout === 'saved' ? make('p', { class: 'soft' }, say('import.layout.used')) : null,
+    check(say('import.layout.keep'), keepLayout, (event) => {
+      keepLayout = event.target.checked;
+    }),
+    make('p', { class: 'buttons' }, make('button', { id: 'import-forget', type: 'button', disabled: busy, onclick: forgetAnswers }, say('import.layout.forget'))));
 }
 
 const period = ({ from, to }) => (from === to ? day(from) : say('import.period', day(from), day(to)));
@@ -248,13 +295,14 @@ function badLine({ line, reason, detail, value }) {
 const check = (text, checked, onchange) => make('label', { class: 'check' }, make('input', { type: 'checkbox', checked, disabled: busy, onchange }), text);
 
 function found() {
-  const counts = [['same', preview.same], ['taken-back', preview.takenBack], ['voided', preview.voided]];
+  const counts = [['same', preview.same], ['taken-back', preview.takenBack], ['changed', preview.changed], ['voided', preview.voided], ['skipped', preview.skipped]];
   const notes = [...counts.filter(([, count]) => count > 0).map(([word, count]) => say('import.' + word, number(count))), ...preview.notes.map(noteText)];
   const { left, badCount } = preview;
   return [
     make('p', { class: 'found' }, sum(file.name, preview)),
     preview.returns.sales > 0 ? make('p', {}, say('import.returns', number(preview.returns.sales), money(preview.returns.total))) : null,
     make('ul', {}, ...preview.stores.slice(0, 30).map((store) => make('li', {}, sum(store.name, store)))),
+    ...breakdowns(preview.breakdowns ?? []),
     notes.length > 0 ? make('ul', { class: 'soft' }, ...notes.map((text) => make('li', {}, text))) : null,
     badCount > 0 ? make('div', {}, make('h3', {}, say('import.bad', number(badCount))),
       make('ul', {}, ...preview.bad.slice(0, 20).map((line) => make('li', {}, badLine(line))), badCount > 20 ? make('li', {}, say('import.more', number(badCount - 20))) : null),
@@ -262,6 +310,7 @@ function found() {
         skipBad = event.target.checked;
         paint();
       })) : null,
+    ...questions(preview.doubts ?? [], busy, addAnswer),
     preview.alike > 0 ? make('div', {}, make('p', {}, say('import.alike', number(preview.alike))),
       check(say('import.alike.record'), choices.alike === 'true', (event) => correct('alike', event.target.checked ? 'true' : ''))) : null,
     columnsTable(preview.columns, false),
@@ -294,7 +343,8 @@ function paint() {
     choose(event.dataTransfer.files[0]);
   } }, make('div', {}, make('label', { for: 'import-file' }, say('import.choose')), input), make('p', { class: 'soft' }, say('import.drop')),
   make('p', { id: 'import-status', role: 'status' }, status),
-  ...(preview?.unusable ? unusable(preview.unusable) : []), preview ? controls() : null, ...(preview && !preview.unusable ? found() : []));
+  ...(preview?.unusable ? unusable(preview.unusable) : []), preview ? controls() : null, ...(preview && !preview.unusable ? found() : []),
+  preview ? layoutControls() : null);
   show(place, zone, ...(imports.length > 0 ? [latest()] : []));
   if (focused?.startsWith('import-')) document.getElementById(focused)?.focus();
 }

@@ -87,7 +87,7 @@ export async function askNode(base, path, millis, options) {
 
 /**
  * Repeats a request until there is a final answer, at other nodes too. Only for idempotent ones. The body is an object, or a Blob that is
- * sent as it is. With `text` the answer is a list of texts. `millis`: how long one attempt may take.
+ * sent as it is, and not again once its answer was lost: it may be what stopped the node. With `text` the answer is a list of texts. `millis`: how long one attempt may take.
  */
 export async function ask(path, { method = 'GET', token = null, body = null, text = false, millis = ATTEMPT_MILLIS } = {}) {
   const headers = {};
@@ -108,9 +108,10 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
         await pause(Math.max(PAUSE_MILLIS, answer.wait * 1000));
         continue;
       }
-      if (answer.status < 500) throw last;
+      if (answer.status < 500 || (isFile && last.problem.outcome === 'unknown')) throw last;
     } catch (failure) {
       if (failure instanceof Refusal) throw failure;
+      if (isFile) throw new Refusal(0, { reason: 'answer-lost' });
       last = new Refusal(0, { reason: 'no-node' });
     }
     switchNode(base);

@@ -125,6 +125,26 @@ class ImportRoutesIT {
     }
 
     @Test
+    void fileInDoubtHasNoBatchesUntilItIsAnswered() {
+        String file = "loja;data;tipo;valor/martins-2;2026-01-09;Venda;50,00/martins-2;2026-01-09;Bônus;2,00";
+
+        JsonNode asked = preview(seller, "", file);
+        String skip = "[" + asked.at("/doubts/0/choices/1/answers/2") + "]";
+        JsonNode answered = preview(seller, "&answers=" + URLEncoder.encode(skip, StandardCharsets.UTF_8), file);
+        JsonNode guessed = preview(seller, "&answers=%5B%22guess%22%5D", file);
+
+        assertThat(asked.at("/unusable/reason").asText()).isEqualTo("file-doubt");
+        assertThat(asked.at("/doubts/0/choices/1/total").asText()).isEqualTo("2.00");
+        assertThat(asked.has("batches")).isFalse();
+        assertThat(answered.path("total").asText()).isEqualTo("50.00");
+        assertThat(answered.path("skipped").asInt()).isEqualTo(1);
+        assertThat(guessed.path("total").asText()).isEqualTo("52.00");
+        assertThat(guessed.at("/batches/0/sales/0/id")).isEqualTo(answered.at("/batches/0/sales/0/id"));
+        assertThat(server.post(PREVIEW + "&answers=%5B%22x%22%5D", seller, "x").status())
+                .isEqualTo(400);
+    }
+
+    @Test
     void managerChoosesSeller() {
         String file = "loja;valor/martins-1;5,00";
 

@@ -348,6 +348,8 @@ class OpenApiIT {
         read("/api/imports", "/api/imports", 200);
         String preview = "/api/import-preview";
         write(preview, preview + "?store=martins-1", seller, "valor;tipo\n7,00;venda\n2,00;devolução\n1;2;3", 200);
+        write(preview, preview + "?store=martins-1", seller, "valor;tipo\n7,00;venda\n2,00;brinde", 200);
+        write(preview, preview + "?store=martins-1", seller, "valor;canal\n7,00;feira\n2,00;site", 200);
         write(preview, preview, seller, "nothing", 200);
         write(preview, preview + "?order=x", seller, "nothing", 400);
         write("/api/imports/{id}/void", "/api/imports/i/void", manager, "{\"reason\":\"x\"}", 200);

@@ -7,6 +7,7 @@ import dev.regente.sales.client.model.Importer;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.client.model.ServerSales;
+import dev.regente.sales.client.view.DoubtView;
 import dev.regente.sales.client.view.ImportView;
 import dev.regente.sales.client.view.ProgressBar;
 import dev.regente.sales.client.view.SystemTerminal;
@@ -15,7 +16,8 @@ import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.SafeText;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.table.Days;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -27,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -37,6 +40,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Record the sales of a file: CSV as spreadsheets, tills and web shops save it, or an Excel workbook (.xlsx).",
             "One line names the columns: store and amount and, if wanted, date, id, seller, product, note, payment and customer.",
+            "If the file gives reason to doubt its sum, nothing is recorded, and the message names the options that settle it.",
             "Bad lines are named before anything is sent. Importing the same file again records nothing twice."
         })
 public final class ImportCommand extends SalesAction.Change {
@@ -88,8 +92,8 @@ public final class ImportCommand extends SalesAction.Change {
         @Option(names = "--month-first", description = "02/11/2026 is the eleventh of February.")
         private boolean monthFirst;
 
-        Days.Order selected() {
-            return dayFirst ? Days.Order.DAY_FIRST : monthFirst ? Days.Order.MONTH_FIRST : null;
+        List<String> answers() {
+            return dayFirst ? List.of("day-first") : monthFirst ? List.of("month-first") : List.of();
         }
     }
 
@@ -115,6 +119,10 @@ public final class ImportCommand extends SalesAction.Change {
             description = "The seller of lines that name none (managers).")
     private String seller;
 
+    @Mixin
+    private AnswerOptions answerOptions = new AnswerOptions();
+
+    private List<Doubt> doubts = List.of();
     private final List<BadLine> bad = new ArrayList<>();
     private FileSummary summary;
     private Importer importer;
@@ -125,8 +133,10 @@ public final class ImportCommand extends SalesAction.Change {
 
     @Override
     protected void run() throws SalesException {
+        Answers given = givenAnswers();
         if (repeated.byId) {
-            if (rejects != null || store != null || seller != null || sheet != null || encoding != null) {
+            boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout() || answerOptions.forgetsLayout();
+            if (answered || rejects != null || store != null || seller != null || sheet != null || encoding != null) {
                 throw usageError(
                         "--by-id reads the file as export wrote it: give no option but --dry-run and --skip-bad");
             }
@@ -136,12 +146,21 @@ public final class ImportCommand extends SalesAction.Change {
         }
         SalesClient client = options().loggedInClient();
         Catalog catalog = Catalog.of(client.stores(), client.session().manager() ? client.sellers() : List.of());
-        SalesFile sales = check(client, catalog);
+        SalesFile sales = check(
+                client,
+                catalog,
+                new ImportLayout(this)
+                        .addSaved(
+                                file,
+                                new SalesFile.Hints(sheet, encoding, null, store, seller).with(given),
+                                catalog,
+                                answerOptions.forgetsLayout()));
         showBadLines(summary.bad(), summary.badCount());
         if (dryRun || !hasBadLines()) {
-            show(catalog);
+            show(catalog, sales);
         }
         if (hasBadLines()) {
+            showDoubts(sales.doubts());
             throw SalesException.notDone(SalesException.Kind.LINES_BAD, String.valueOf(summary.badCount()));
         }
         if (dryRun) {
@@ -153,8 +172,21 @@ public final class ImportCommand extends SalesAction.Change {
         if (importer.detailsOmitted()) {
             printLine(err(), texts().text("import.plain"));
         }
-        int leftOut = summary.badCount() + summary.voidedCount() + importer.rejectedCount();
+        int leftOut = summary.badCount() + summary.voidedCount() + summary.skippedCount() + importer.rejectedCount();
         print(result(), texts().text("import.done", importer.recorded(), importer.repeated(), leftOut));
+    }
+
+    private Answers givenAnswers() {
+        try {
+            return answerOptions.answers().and(order.answers());
+        } catch (IllegalArgumentException e) {
+            throw usageError(e.getMessage());
+        }
+    }
+
+    private void showDoubts(List<Doubt> found) {
+        doubts = found;
+        found.forEach(doubt -> new DoubtView(texts()).question(doubt).forEach(line -> printLine(err(), line)));
     }
 
     private boolean hasBadLines() {
@@ -162,8 +194,8 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /** Reads the file for the first time, and compares it with the recorded sales. Asks the user what neither of them shows. */
-    private SalesFile check(SalesClient client, Catalog catalog) throws SalesException {
-        SalesFile.Hints hints = new SalesFile.Hints(sheet, encoding, order.selected(), store, seller);
+    private SalesFile check(SalesClient client, Catalog catalog, SalesFile.Hints given) throws SalesException {
+        SalesFile.Hints hints = given;
         while (true) {
             ProgressBar bar = bar(0);
             try {
@@ -171,6 +203,10 @@ public final class ImportCommand extends SalesAction.Change {
                 LocalDate today = LocalDate.now(ZoneId.systemDefault());
                 summary = sales.check(
                         () -> new FileSummary(today, client.session().manager(), bar::advance));
+                sales.requireCertain();
+                if (answerOptions.savesLayout()) {
+                    new ImportLayout(this).save(sales, hints.answers());
+                }
                 if (dryRun || !hasBadLines()) {
                     ServerSales recorded = new ServerSales(client, bar::advance);
                     summary.duplicates().compare(recorded, sales, name(), summary.stores(), repeated.again);
@@ -194,7 +230,7 @@ public final class ImportCommand extends SalesAction.Change {
             case SalesFile.DAYS_UNCLEAR -> {
                 Optional<Boolean> dayFirst = ask("import.ask-days", values);
                 if (dayFirst.isPresent()) {
-                    return hints.with(dayFirst.get() ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST);
+                    return hints.with(hints.answers().and(List.of(dayFirst.get() ? "day-first" : "month-first")));
                 }
             }
             case SalesFile.IDS_REPEATED -> {
@@ -210,8 +246,13 @@ public final class ImportCommand extends SalesAction.Change {
                     return hints.ignoring(e.arguments().get(0));
                 }
             }
+            case SalesFile.IN_DOUBT -> {
+                showBadLines(summary.bad(), summary.badCount());
+                summary = null; // its sums are a guess
+            }
             default -> {}
         }
+        showDoubts(e.doubts());
         String reason = SafeText.of(new ImportView(texts()).unusable(e));
         throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), reason);
     }
@@ -221,8 +262,9 @@ public final class ImportCommand extends SalesAction.Change {
         return SafeText.of(file.getFileName().toString());
     }
 
-    private void show(Catalog catalog) {
-        String text = new ImportView(texts()).summary(file.getFileName().toString(), summary, catalog);
+    private void show(Catalog catalog, SalesFile sales) {
+        String text =
+                new ImportView(texts()).summary(file.getFileName().toString(), summary, catalog, sales.breakdowns());
         if (dryRun) {
             print(result(), text);
         } else if (!options().json()) {
@@ -339,6 +381,9 @@ public final class ImportCommand extends SalesAction.Change {
         problem.put("repeated", importer == null ? 0 : importer.repeated());
         if (summary != null) {
             problem.set("file", ImportView.json(summary));
+        }
+        if (!doubts.isEmpty()) {
+            problem.set("doubts", DoubtView.json(doubts));
         }
         ArrayNode lines = problem.putArray("bad");
         bad.forEach(line -> lines.addObject()

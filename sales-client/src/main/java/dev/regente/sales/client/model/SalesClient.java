@@ -1,7 +1,6 @@
 package dev.regente.sales.client.model;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sales.file.Place;
@@ -156,7 +155,7 @@ public final class SalesClient {
         if (importId != null) {
             body.put("import", importId.toString()).put("file", file);
         }
-        body.set("sales", new ObjectMapper().valueToTree(batch.fields()));
+        body.putPOJO("sales", batch.fields());
         ClusterHttp.Reply reply = http.send(Request.sale("/api/batches", body, token()));
         // after a lost response, the recorded batch is most likely the one just sent
         return new Receipt(reply.status() == 200 && !reply.lostBefore(), reply.body());

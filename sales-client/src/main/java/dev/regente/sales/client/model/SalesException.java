@@ -49,6 +49,8 @@ public final class SalesException extends Exception {
         SESSION_FILE,
         /** A file cannot be read or written. Arguments: the file, the reason. */
         FILE,
+        /** The saved layout of a file cannot be read. */
+        LAYOUT_DAMAGED,
         /** A file has invalid lines, so that nothing was recorded. Arguments: the number of such lines. */
         LINES_BAD,
         /** The server rejected lines of a file after others had been recorded. Arguments: the number of recorded lines. */

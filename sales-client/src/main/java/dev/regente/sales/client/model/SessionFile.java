@@ -55,6 +55,11 @@ public final class SessionFile {
         return directory.resolve("regente").resolve("sales-session.json");
     }
 
+    /** Returns the saved layouts of files, which lie beside the session and outlive it. */
+    public SavedLayouts layouts() {
+        return new SavedLayouts(file.resolveSibling("sales-layouts"));
+    }
+
     private static Path under(String named, Path otherwise) {
         return named == null || named.isBlank() ? otherwise : Path.of(named);
     }

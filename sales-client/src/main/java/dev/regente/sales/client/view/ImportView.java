@@ -7,6 +7,7 @@ import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.FileSummary.Sum;
 import dev.regente.sales.file.SafeText;
+import dev.regente.sales.file.SalesFile;
 import dev.regente.sales.table.UnusableFile;
 import java.math.BigDecimal;
 import java.time.format.DateTimeFormatter;
@@ -27,11 +28,18 @@ public final class ImportView {
 
     /** Returns why a file cannot be read. */
     public String unusable(UnusableFile e) {
-        return texts.problem(e.reason(), e.getMessage(), e.arguments().toArray());
+        List<String> arguments = new ArrayList<>(e.arguments());
+        switch (e.reason()) {
+            case "file-columns", "file-date" ->
+                arguments.subList(1, arguments.size()).replaceAll(DoubtView::option);
+            case "file-too-large" -> arguments.set(0, texts.text("import.limit." + arguments.get(0)));
+            default -> {}
+        }
+        return texts.problem(e.reason(), e.getMessage(), arguments.toArray());
     }
 
     /** Returns number, period and total of all sales and of each store, notes on the format, and the sales already recorded. */
-    public String summary(String file, FileSummary summary, Catalog catalog) {
+    public String summary(String file, FileSummary summary, Catalog catalog, List<SalesFile.Breakdown> breakdowns) {
         List<String> lines = new ArrayList<>();
         if (summary.all().count() == 0) {
             lines.add(texts.text("import.none", SafeText.of(file)));
@@ -52,6 +60,7 @@ public final class ImportView {
                     returns.count(),
                     texts.money(returns.total().toPlainString())));
         }
+        breakdowns.forEach(column -> lines.addAll(new DoubtView(texts).breakdown(column)));
         for (FileSummary.Note note : summary.notes()) {
             Object[] shown = note.arguments().stream()
                     .map(argument -> argument instanceof BigDecimal sum ? texts.money(sum.toPlainString()) : argument)
@@ -59,7 +68,9 @@ public final class ImportView {
             lines.add(texts.text("import.note." + note.word(), shown));
         }
         addCount("import.voided", summary.voidedCount(), lines);
+        addCount("import.skipped", summary.skippedCount(), lines);
         addCount("import.same", summary.duplicates().sameCount(), lines);
+        addCount("import.changed", summary.duplicates().changedCount(), lines);
         addCount("import.alike", summary.duplicates().similarCount(), lines);
         addCount("import.taken-back", summary.duplicates().voidedCount(), lines);
         return String.join(System.lineSeparator(), lines);
@@ -86,6 +97,7 @@ public final class ImportView {
     public static ObjectNode json(FileSummary summary) {
         ObjectNode file = put(JsonNodeFactory.instance.objectNode(), summary.all());
         file.put("same", summary.duplicates().sameCount())
+                .put("changed", summary.duplicates().changedCount())
                 .put("alike", summary.duplicates().similarCount())
                 .put("voided", summary.duplicates().voidedCount());
         ArrayNode stores = file.putArray("stores");

@@ -1,0 +1,96 @@
+package dev.regente.sales.client.controller;
+
+import dev.regente.sales.table.Answers;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options of {@code import} that say what the columns and values of a file mean. */
+final class AnswerOptions {
+    @Option(
+            names = "--column",
+            paramLabel = "ROLE=COLUMN",
+            description =
+                    "What a column is, as in amount=Gross. Roles: amount, date, store, seller, product, note, payment,"
+                            + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
+                            + " A column is named by its heading, or as #3.")
+    private List<String> columns = new ArrayList<>();
+
+    @Option(
+            names = "--sale",
+            paramLabel = "COLUMN=VALUE",
+            description = "Lines with this value are sales. The value * stands for all that are not known.")
+    private List<String> sales = new ArrayList<>();
+
+    @Option(names = "--return", paramLabel = "COLUMN=VALUE", description = "Lines with this value are returns.")
+    private List<String> returns = new ArrayList<>();
+
+    @Option(names = "--skip", paramLabel = "COLUMN=VALUE", description = "Lines with this value are left out.")
+    private List<String> skipped = new ArrayList<>();
+
+    @Option(
+            names = "--once-per",
+            paramLabel = "COLUMN",
+            description = "An amount that repeats under one order number of this column counts once.")
+    private String oncePer;
+
+    @Option(names = "--each-line", description = "An amount that repeats under one order number counts on each line.")
+    private boolean eachLine;
+
+    @Option(
+            names = "--currency",
+            paramLabel = "CODE",
+            description = "The currency of the shop (default: BRL). Amounts are never converted.")
+    private String currency;
+
+    @Option(
+            names = "--guess",
+            description = "Ask nothing and use no saved layout: what is not known to be something else is a sale, as in"
+                    + " release 0.3. The sum may be wrong.")
+    private boolean guess;
+
+    @Option(
+            names = "--save-layout",
+            description = "Keep the answers for all files with these headings; also with --dry-run.")
+    private boolean save;
+
+    @Option(names = "--forget-layout", description = "Delete the saved answers for files with these headings.")
+    private boolean forget;
+
+    /**
+     * Returns the answers that the options give.
+     *
+     * @throws IllegalArgumentException with a message for the user
+     */
+    Answers answers() {
+        if (eachLine && oncePer != null) {
+            throw new IllegalArgumentException("--once-per and --each-line contradict each other: give one");
+        }
+        if (guess && save) {
+            throw new IllegalArgumentException("--guess cannot be saved: leave out --guess or --save-layout");
+        }
+        List<String> texts = new ArrayList<>();
+        columns.forEach(text -> texts.add("column=" + text));
+        sales.forEach(text -> texts.add("sale=" + text));
+        returns.forEach(text -> texts.add("return=" + text));
+        skipped.forEach(text -> texts.add("skip=" + text));
+        if (oncePer != null || eachLine) {
+            texts.add(eachLine ? Answers.EACH_LINE : "once-per=" + oncePer);
+        }
+        if (currency != null) {
+            texts.add("currency=" + currency);
+        }
+        if (guess) {
+            texts.add(Answers.GUESS);
+        }
+        return Answers.NONE.and(texts);
+    }
+
+    boolean savesLayout() {
+        return save;
+    }
+
+    boolean forgetsLayout() {
+        return forget;
+    }
+}

@@ -1,0 +1,86 @@
+package dev.regente.sales.client.model;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.table.Answers;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/** The answers that a user saved, in one JSON file for each line of headings. A file is replaced as a whole, or not at all. */
+public final class SavedLayouts {
+    private static final int MAX_BYTES = 1 << 20;
+
+    private final ObjectMapper json = new ObjectMapper();
+    private final Path directory;
+
+    public SavedLayouts(Path directory) {
+        this.directory = directory;
+    }
+
+    /** Whether no layout was ever saved. */
+    public boolean isEmpty() {
+        return !Files.isDirectory(directory);
+    }
+
+    /** Returns the file for these headings. Case, accents, spacing and empty columns at the end do not matter. */
+    public Path file(List<String> headings) {
+        String key = headings.stream()
+                .map(Answers::key)
+                .collect(Collectors.joining("\n"))
+                .stripTrailing();
+        return directory.resolve(UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)) + ".json");
+    }
+
+    /** Returns the answers for these headings, if there are any. */
+    public Optional<Answers> find(List<String> headings) throws SalesException {
+        Path file = file(headings);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(file)) {
+            JsonNode answers = json.readTree(in.readNBytes(MAX_BYTES)).required("answers");
+            List<String> texts = new ArrayList<>();
+            answers.forEach(answer -> texts.add(answer.asText()));
+            return Optional.of(Answers.NONE.and(texts));
+        } catch (IOException | IllegalArgumentException e) {
+            throw SalesException.notDone(SalesException.Kind.LAYOUT_DAMAGED, file.toString());
+        }
+    }
+
+    /** Saves answers in place of the earlier ones for these headings. */
+    public void save(List<String> headings, Answers answers) throws SalesException {
+        ObjectNode layout = json.createObjectNode();
+        headings.forEach(layout.putArray("headings")::add);
+        answers.texts().forEach(layout.putArray("answers")::add);
+        try {
+            Path fresh = Files.createTempFile(Files.createDirectories(directory), ".layout", ".tmp");
+            try {
+                Files.write(fresh, json.writerWithDefaultPrettyPrinter().writeValueAsBytes(layout));
+                Files.move(fresh, file(headings), StandardCopyOption.ATOMIC_MOVE);
+            } finally {
+                Files.deleteIfExists(fresh);
+            }
+        } catch (IOException e) {
+            throw SalesException.unusableFile(file(headings), e);
+        }
+    }
+
+    /** Deletes the answers for these headings, and returns whether there were any. */
+    public boolean forget(List<String> headings) throws SalesException {
+        try {
+            return Files.deleteIfExists(file(headings));
+        } catch (IOException e) {
+            throw SalesException.unusableFile(file(headings), e);
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package dev.regente.sales.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** The questions of {@code import}, their answers and saved layouts, against a scripted node. */
+class ImportAnswersIT {
+    private static final String HEADINGS = "Loja;Tipo;Cobrado XP;Valor\n";
+    private static final String DOUBTFUL = HEADINGS + "s1;Venda;100,00;97,00\ns1;Bônus $x;5,00;5,00\n";
+    private static final String[] ANSWERS = {"--column", "amount=Cobrado XP", "--skip", "Tipo=Bônus $x"};
+
+    private final FakeNode node = new FakeNode();
+
+    @TempDir
+    private Path directory;
+
+    private record Result(int status, String out, String err) {}
+
+    @BeforeEach
+    void logIn() {
+        node.cluster(node.address());
+        node.on("POST", "/api/session", 200, "{'token':'secret','name':'Ana','role':'seller'}")
+                .on("GET", "/api/stores", 200, "[{'id':'s1','name':'Centro'}]")
+                .on("GET", "/api/sales?*", 200, "{'sales':[],'next':null}")
+                .on("POST", "/api/batches", 201, "{'recorded':1,'repeated':0}");
+        run(List.of("login", "--servers", node.address().toString(), "--cpf", "12345678901", "--password-stdin"));
+    }
+
+    @AfterEach
+    void closeNode() {
+        node.close();
+    }
+
+    private Result run(List<String> arguments) {
+        List<String> line = new ArrayList<>(arguments);
+        line.addAll(List.of(
+                "--lang", "en", "--session-file", directory.resolve("session").toString()));
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        int status = new CommandLine(new SalesCommand(new ScriptedTerminal("a password")))
+                .setOut(new PrintWriter(out))
+                .setErr(new PrintWriter(err))
+                .execute(line.toArray(String[]::new));
+        return new Result(status, out.toString(), err.toString());
+    }
+
+    private Result importFile(String text, String[] answers, String... more) throws Exception {
+        Path file = Files.writeString(directory.resolve("day.csv"), text);
+        return run(Stream.of(new String[] {"import", file.toString()}, answers, more)
+                .flatMap(Stream::of)
+                .toList());
+    }
+
+    private Result importFile(String text, String... options) throws Exception {
+        return importFile(text, options, new String[0]);
+    }
+
+    private JsonNode sales(int batch) throws Exception {
+        return new ObjectMapper()
+                .readTree(node.asked("/api/batches").get(batch).body())
+                .path("sales");
+    }
+
+    @Test
+    void doubtStopsImportWithCountsSumsAndOptions() throws Exception {
+        Result stopped = importFile(DOUBTFUL, "--skip-bad", "--all");
+        Result programs = importFile(DOUBTFUL, "--json");
+
+        assertThat(stopped.status()).isEqualTo(1);
+        assertThat(stopped.err().lines().map(String::strip))
+                .startsWith(
+                        "Which column has the amount of the sale?",
+                        "Cobrado XP: 2 lines, R$ 105.00",
+                        "--column \"amount=Cobrado XP\"",
+                        "Valor: 2 lines, R$ 102.00",
+                        "--column amount=Valor",
+                        "Are the lines with these values of the column Tipo sales, returns, or neither?",
+                        "Venda: 1 line, R$ 97.00",
+                        "Bônus $x: 1 line, R$ 5.00",
+                        "--sale 'Tipo=Bônus $x' or --return 'Tipo=Bônus $x' or --skip 'Tipo=Bônus $x'");
+        assertThat(new ObjectMapper()
+                        .readTree(programs.out())
+                        .at("/doubts/1/choices/1/answers/2")
+                        .asText())
+                .isEqualTo("skip=Tipo=Bônus $x");
+        assertThat(node.asked("/api/batches")).isEmpty();
+    }
+
+    @Test
+    void answersChangeAmountsButNotIds() throws Exception {
+        Result answered = importFile(DOUBTFUL, ANSWERS);
+        importFile(DOUBTFUL, "--guess");
+
+        assertThat(answered.out()).isEqualTo("1 recorded, 0 were there already, 1 left out.\n");
+        assertThat(sales(0).findValuesAsText("amount")).containsExactly("100.00");
+        assertThat(sales(1).findValuesAsText("amount")).containsExactly("97.00", "5.00");
+        assertThat(sales(0).get(0).path("id")).isEqualTo(sales(1).get(0).path("id"));
+    }
+
+    @Test
+    void savedLayoutIsFoundByHeadingsAndAsksOnlyAtNewValue() throws Exception {
+        importFile(DOUBTFUL, ANSWERS, "--dry-run", "--save-layout");
+        String next = "LOJA;tipo;Cobrado  XP;Valor;\ns1;Venda;200,00;194,00;\ns1;bonus $x;9,00;9,00;\n";
+
+        assertThat(importFile(next, "--dry-run").out()).contains("1 sale", "R$ 200.00");
+        assertThat(importFile(next + "s1;Prêmio;1,00;1,00;\n").err())
+                .contains("--skip \"tipo=Prêmio\"")
+                .doesNotContain("Which column", "=bonus");
+        assertThat(importFile(next, "--dry-run", "--column", "amount=Valor").out())
+                .contains("R$ 194.00");
+        assertThat(importFile("x;" + HEADINGS + "1;s1;Venda;100,00;97,00\n").err())
+                .contains("Which column");
+        assertThat(importFile(next, "--forget-layout").err()).contains("Which column");
+    }
+
+    @Test
+    void savedLayoutNamesColumnsThatNoHeadingShows() throws Exception {
+        String text = "Caderno de março\nOnde;Quanto;Quando\ns1;7.00;03/01/2026\n";
+        String[] columns = {"--column", "store=Onde", "--column", "amount=Quanto", "--column", "date=#3"};
+        importFile(text, columns, "--month-first", "--dry-run", "--save-layout");
+
+        assertThat(importFile(text, "--dry-run").out()).contains("1 sale, Mar 1, 2026, R$ 7.00");
+    }
+
+    @Test
+    void damagedLayoutIsReportedAndCanBeDeleted() throws Exception {
+        importFile(DOUBTFUL, ANSWERS, "--dry-run", "--save-layout");
+        try (Stream<Path> files = Files.list(directory.resolve("sales-layouts"))) {
+            Files.writeString(files.findFirst().orElseThrow(), "{\"answ");
+        }
+
+        assertThat(importFile(DOUBTFUL).err()).contains("cannot be read; --forget-layout deletes it");
+        assertThat(importFile(DOUBTFUL, ANSWERS, "--forget-layout").status()).isZero();
+    }
+
+    @Test
+    void wrongAnswerIsNamed() throws Exception {
+        Result role = importFile(DOUBTFUL, "--column", "price=Valor");
+
+        assertThat(role.status()).isEqualTo(2);
+        assertThat(role.err()).contains("'price' is no role of a column");
+        assertThat(importFile(DOUBTFUL, "--column", "amount=Bruto").err())
+                .contains("there is no column Bruto", "Cobrado XP");
+    }
+}

@@ -1,0 +1,166 @@
+package dev.regente.sales.file;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Money;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Compares the column that the headings gave as the amount with the other columns of money. */
+final class AmountSurvey {
+    private static final int MAX_SHOWN = 12;
+
+    /** A column with more texts than this, and fewer amounts, is not looked at any longer. */
+    private static final int MAX_TEXTS = 10;
+
+    private static final Pattern MONEY = Pattern.compile(
+            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|price|betrag|net|liquido)\\b");
+
+    /** Numbers that are never the amount of a sale, however large they are. */
+    private static final Pattern NEVER =
+            Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
+                    + "|weight|troco|change|recebido|tendered|limite?|meta|target|estoque|stock|parcelas?|instal+ments?|pontos|points|itens"
+                    + "|items|qtde?|quantidade|quantity|hora|time|id|cod|codigo|numero|converted)\\b");
+
+    /** Headings of what a customer paid in the end, which may be less than the first amount of a sale. */
+    private static final Pattern FINAL =
+            Pattern.compile("^(valor |amount |total )?(total|final|pago|paid|cobrado|charged|a pagar)( geral)?$"
+                    + "|\\b(atualizado|captured|capturado|com desconto|grand total)\\b");
+
+    private static final Pattern DISCOUNT =
+            Pattern.compile("\\b(descontos?|desc|discounts?|descuentos?|rabatt|cupom|coupon|rebates)\\b");
+    private static final Pattern FEE = Pattern.compile("\\b(taxas?|tarifas?|fees?|mdr|comissao|commission)\\b");
+
+    /** One column; all sums are in cents, and of the lines that count. */
+    private static final class Sums {
+        private final int index;
+        private int lines;
+        private int texts;
+        private boolean hasCents;
+        private long signed;
+        private long absolute;
+        /** The sum of the chosen column in the lines in which this one has an amount. */
+        private long chosen;
+
+        private int larger;
+        /** The lines in which this amount is larger than the chosen one, as an amount before fees would be. */
+        private int littleLarger;
+
+        private int smaller;
+
+        Sums(int index) {
+            this.index = index;
+        }
+
+        void add(long cents, Survey.Entry entry) {
+            long size = Math.abs(cents);
+            long other = Math.abs(entry.written());
+            lines++;
+            signed += entry.counted() < 0 ? -size : cents;
+            absolute += size;
+            chosen += other;
+            larger += size > other ? 1 : 0;
+            littleLarger += size > other && size <= other * 3 / 2 ? 1 : 0;
+            smaller += size < other ? 1 : 0;
+        }
+    }
+
+    private final Columns columns;
+    private final Money.Decimals decimals;
+    private final Sums chosen;
+    private final List<Sums> others = new ArrayList<>();
+
+    AmountSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+        this.columns = columns;
+        this.decimals = decimals;
+        chosen = new Sums(columns.indexes(Field.AMOUNT).get(0));
+        for (int index : unknown) {
+            if (!columns.isQuantity(index)
+                    && !NEVER.matcher(columns.name(index)).find()) {
+                others.add(new Sums(index));
+            }
+        }
+    }
+
+    void add(Survey.Entry entry) {
+        chosen.add(entry.written(), entry);
+        for (Sums column : others) {
+            String text = Columns.cell(entry.cells(), column.index);
+            if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
+                continue;
+            }
+            BigDecimal amount = Money.parse(text, decimals).orElse(null);
+            if (amount == null) {
+                column.texts++;
+            } else if (amount.signum() != 0) {
+                column.hasCents |= text.indexOf(',') >= 0 || text.indexOf('.') >= 0;
+                column.add(Survey.cents(amount), entry);
+            }
+        }
+    }
+
+    private boolean has(Pattern heading, Sums column) {
+        return heading.matcher(columns.name(column.index)).find();
+    }
+
+    private List<Sums> money() {
+        return others.stream()
+                .filter(column -> column.lines > column.texts)
+                .filter(column -> column.hasCents || has(MONEY, column) || has(FEE, column) || isDiscount(column))
+                .toList();
+    }
+
+    /** The number of a receipt may have the same heading as a discount. */
+    private boolean isDiscount(Sums column) {
+        return has(DISCOUNT, column)
+                && !has(FINAL, column)
+                && (column.hasCents || !columns.name(column.index).equals("cupom"));
+    }
+
+    boolean hasOtherColumns() {
+        return !money().isEmpty();
+    }
+
+    Optional<Doubt> doubt() {
+        List<Sums> money = money();
+        long discounts = money.stream()
+                .filter(this::isDiscount)
+                .mapToLong(column -> column.absolute)
+                .sum();
+        List<Sums> rivals =
+                money.stream().filter(column -> isRival(column, discounts)).toList();
+        boolean isNet = columns.hasNetAmounts() && money.stream().anyMatch(column -> has(FEE, column));
+        if (!columns.isAmountUnclear() && (columns.isAnswered(Field.AMOUNT) || (rivals.isEmpty() && !isNet))) {
+            return Optional.empty();
+        }
+        List<Sums> shown = new ArrayList<>(money);
+        shown.sort(Comparator.comparing(column -> !rivals.contains(column)));
+        shown.add(0, chosen);
+        List<Doubt.Choice> choices = shown.stream()
+                .limit(MAX_SHOWN)
+                .sorted(Comparator.comparingInt(column -> column.index))
+                .map(column -> new Doubt.Choice(
+                        columns.label(column.index),
+                        column.lines,
+                        Survey.amount(column.signed),
+                        List.of(Answers.column(Field.AMOUNT, columns.label(column.index)))))
+                .toList();
+        return Optional.of(new Doubt(Doubt.Kind.AMOUNT, columns.label(chosen.index), true, choices));
+    }
+
+    /** Whether a column may be the amount: one before fees were taken, or one after a discount was given. */
+    private boolean isRival(Sums column, long discounts) {
+        if (column.larger > column.smaller) {
+            boolean isBeforeDiscounts = discounts > 0 && column.absolute - discounts <= column.chosen;
+            return !isBeforeDiscounts && (has(MONEY, column) || column.littleLarger * 2 > column.larger);
+        }
+        boolean isAfterDiscounts = !isDiscount(column) && discounts > 0 && column.absolute + discounts == column.chosen;
+        return column.smaller > 0 && (isAfterDiscounts || has(FINAL, column));
+    }
+}

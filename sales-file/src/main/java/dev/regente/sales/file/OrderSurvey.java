@@ -1,0 +1,186 @@
+package dev.regente.sales.file;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.TextNormalizer;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Finds amounts that repeat under one order number: they may be the total of the whole order, written on the line of each item. */
+final class OrderSurvey {
+    /** Each costs a hash for every order. */
+    private static final int MAX_NAMED_COLUMNS = 2;
+
+    /** Among the amounts of single items, some are equal by chance, but not this many for each one that differs. */
+    private static final int REPEATS_PER_DIFFERENCE = 4;
+
+    private static final Pattern ORDER = Pattern.compile("((n|no|num|numero|id|cod|codigo)( d[aeo]l?)? )?"
+            + "(pedido|order|orden|venda|venta|cupom|comanda|nota fiscal|nfc? ?e?|invoice|receipt|recibo|ticket|fatura|factura)"
+            + "( (id|n|no|number|numero|code|fiscal|name|ref))?");
+
+    private static final Pattern NO_ORDER = Pattern.compile(
+            "\\b(sku|ean|gtin|ncm|cfop|produto|product|item|caixa|till|terminal|pdv|cliente"
+                    + "|customer|cpf|cnpj|cep|zip|telefone|phone|lote|batch|settlement|ano|year|quantidade|quantity|qty|qtde?)\\b");
+
+    private static final Pattern NUMBER = Pattern.compile("(?=.*\\d)[\\w#-]{3,40}");
+
+    /** A column that may have the numbers of orders. */
+    private static final class Numbers {
+        private final int index;
+        /** The amount of each order if the heading names orders. Else null: only neighbouring lines are compared. */
+        private final HashTable amounts;
+
+        private boolean isRuledOut;
+        private int orders;
+        private int differences;
+        private int repeats;
+        private long repeatedCents;
+        private int refused;
+        private boolean hasEqualQuantities;
+
+        Numbers(int index, boolean isNamed) {
+            this.index = index;
+            amounts = isNamed ? new HashTable() : null;
+        }
+    }
+
+    private final Columns columns;
+    private final Money.Decimals decimals;
+    private final List<Numbers> candidates = new ArrayList<>();
+    private final List<Integer> unknown;
+    private final List<Integer> prices;
+    private final int amountColumn;
+    private final int quantityColumn;
+    private Survey.Entry last;
+    private int lines;
+    private long cents;
+
+    OrderSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
+        this.columns = columns;
+        this.unknown = unknown;
+        this.decimals = decimals;
+        amountColumn = columns.indexes(Field.AMOUNT).get(0);
+        quantityColumn =
+                unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
+        prices = unknown.stream().filter(columns::isPrice).toList();
+        List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
+        unknown.stream()
+                .filter(index -> ORDER.matcher(columns.name(index)).matches())
+                .forEach(named::add);
+        named.stream().limit(MAX_NAMED_COLUMNS).forEach(index -> candidates.add(new Numbers(index, true)));
+        if (named.isEmpty()) {
+            unknown.stream()
+                    .filter(index -> !NO_ORDER.matcher(columns.name(index)).find())
+                    .forEach(index -> candidates.add(new Numbers(index, false)));
+        }
+    }
+
+    /** Returns what the lines of one order have in common. Tills count their numbers anew in each store, and some on each day. */
+    static String key(String number, SalesFile.Row row) {
+        return number + '\n' + row.store() + '\n' + row.date();
+    }
+
+    /** @param counts false for a line that is refused because of its repeated amount */
+    void add(Survey.Entry entry, boolean counts) {
+        lines++;
+        cents += entry.counted();
+        if (entry.counted() < 0) {
+            return;
+        }
+        for (Numbers column : candidates) {
+            String number = Columns.cell(entry.cells(), column.index);
+            if (column.isRuledOut || !TextNormalizer.hasDigit(number, '1')) {
+                continue;
+            }
+            long earlier = column.amounts != null
+                    ? column.amounts.putIfAbsent(key(number, entry.row()), entry.written())
+                    : amountAbove(column, number, entry);
+            if (earlier == 0) {
+                column.orders++;
+            } else if (earlier != entry.written() || isPriceTimesQuantity(entry)) {
+                column.differences++;
+                column.isRuledOut = column.amounts == null;
+            } else {
+                column.repeats++;
+                column.repeatedCents += entry.counted();
+                column.refused += counts ? 0 : 1;
+                column.hasEqualQuantities |= quantity(entry).equals(quantity(last));
+            }
+        }
+        last = entry;
+    }
+
+    /** Returns the amount of the line above if that is another item under the same number, else zero. */
+    private long amountAbove(Numbers column, String number, Survey.Entry entry) {
+        if (last == null
+                || !number.equals(Columns.cell(last.cells(), column.index))
+                || !Objects.equals(last.row().date(), entry.row().date())) {
+            return 0;
+        }
+        column.isRuledOut = !NUMBER.matcher(number).matches() || !isOtherItem(entry);
+        return last.written();
+    }
+
+    private boolean isOtherItem(Survey.Entry entry) {
+        if (columns.has(Field.PRODUCT)) {
+            return !Objects.equals(last.row().product(), entry.row().product());
+        }
+        return unknown.stream().anyMatch(index -> {
+            String text = Columns.cell(entry.cells(), index);
+            return !text.isEmpty()
+                    && Character.isLetter(text.charAt(0))
+                    && !text.equals(Columns.cell(last.cells(), index));
+        });
+    }
+
+    private String quantity(Survey.Entry entry) {
+        return quantityColumn < 0 ? "1" : Columns.cell(entry.cells(), quantityColumn);
+    }
+
+    private boolean isPriceTimesQuantity(Survey.Entry entry) {
+        BigDecimal quantity = Money.parse(quantity(entry), decimals).orElse(BigDecimal.ONE);
+        return prices.stream()
+                .flatMap(index -> Money.parse(Columns.cell(entry.cells(), index), decimals).stream())
+                .anyMatch(price -> Survey.cents(price.multiply(quantity)) == entry.written());
+    }
+
+    /** @param hasOtherMoney whether the table has columns of money besides the amount */
+    Optional<Doubt> doubt(boolean hasOtherMoney) {
+        if (columns.isPrice(amountColumn)) {
+            return Optional.empty();
+        }
+        for (Numbers column : candidates) {
+            boolean isEvident = column.repeats > REPEATS_PER_DIFFERENCE * column.differences
+                    && !column.isRuledOut
+                    && (column.amounts != null || column.orders > 1)
+                    && (hasOtherMoney || !isChance(column));
+            if (isEvident || column.refused > 0) {
+                String label = columns.label(column.index);
+                Doubt.Choice once = new Doubt.Choice(
+                        "once",
+                        lines - column.repeats,
+                        Survey.amount(cents - column.repeatedCents),
+                        List.of("once-per=" + label));
+                Doubt.Choice each = new Doubt.Choice("each", lines, Survey.amount(cents), List.of(Answers.EACH_LINE));
+                boolean stops = isEvident && column.repeats > column.refused;
+                return Optional.of(new Doubt(Doubt.Kind.ORDER, label, stops, List.of(once, each)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** "Quantity, Total" side by side is the total of an item; a single equal pair with different quantities does not outweigh that. */
+    private boolean isChance(Numbers column) {
+        return column.repeats == 1
+                && !column.hasEqualQuantities
+                && quantityColumn == amountColumn - 1
+                && columns.name(amountColumn).equals("total");
+    }
+}

@@ -1,0 +1,66 @@
+package dev.regente.sales.file;
+
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Answers.Meaning;
+import dev.regente.sales.table.Cache;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Labels;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Applies the meanings that the user gave to values. Not thread-safe. */
+final class ValueAnswers {
+    private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
+    private final Cache<String> keys = new Cache<>(Answers::key);
+    private final Cache<Sense> senses = new Cache<>(Sense::of);
+
+    ValueAnswers(Columns columns, Answers answers) {
+        Map<String, Integer> indexes = new HashMap<>();
+        for (Answers.Value value : answers.values()) {
+            int index = indexes.computeIfAbsent(value.column(), label -> Labels.find(columns.header(), label));
+            byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
+        }
+    }
+
+    boolean covers(int column) {
+        return byColumn.containsKey(column);
+    }
+
+    Sense sense(String text) {
+        return senses.apply(text);
+    }
+
+    /** Returns the meaning of a value; null if the user gave none. */
+    Meaning meaning(int column, String text) {
+        Map<String, Meaning> meanings = byColumn.get(column);
+        if (meanings == null) {
+            return null;
+        }
+        Meaning meaning = meanings.get(keys.apply(text));
+        boolean isOther = meaning == null && (sense(text) == Sense.UNKNOWN || sense(text) == Sense.MOVEMENT);
+        return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
+    }
+
+    /** Returns the meaning of a line; null if the user gave none. */
+    Meaning meaning(List<String> cells) {
+        Meaning found = null;
+        for (int column : byColumn.keySet()) {
+            Meaning meaning = meaning(column, Columns.cell(cells, column));
+            found = meaning != null && (found == null || meaning.compareTo(found) > 0) ? meaning : found;
+        }
+        return found;
+    }
+
+    /** Returns a line without the values that the user explained, so that no list of words contradicts the user. */
+    List<String> unexplained(List<String> cells) {
+        List<String> rest = new ArrayList<>(cells);
+        for (int column : byColumn.keySet()) {
+            if (column < cells.size() && meaning(column, cells.get(column)) != null) {
+                rest.set(column, "");
+            }
+        }
+        return rest;
+    }
+}

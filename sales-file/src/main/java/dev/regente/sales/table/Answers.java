@@ -1,0 +1,204 @@
+package dev.regente.sales.table;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a user says about the columns and values of a file. Each answer is a text: an option of {@code import} without its dashes, as in
+ * {@code column=amount=Gross}, {@code skip=Type=Transfer} or {@code each-line}. Commands, pages and saved layouts all use this form. A later
+ * answer replaces an earlier one to the same question. Immutable.
+ */
+public final class Answers {
+    /** No answers. */
+    public static final Answers NONE = new Answers(Map.of());
+
+    /** Stands for all values of a column that are neither known nor answered. */
+    public static final String OTHER_VALUES = "*";
+
+    /** The answer that an amount counts on every line, also where it repeats under one order number. */
+    public static final String EACH_LINE = "each-line";
+
+    /** The answer that asks no questions: all that is not known to be something else is a sale, as in release 0.3. */
+    public static final String GUESS = "guess";
+
+    private static final int MAX_ANSWERS = 500;
+    private static final int MAX_LENGTH = 100;
+    private static final String IGNORE = "ignore";
+    private static final String ORDERS = "orders";
+    private static final Pattern GAPS = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
+
+    /** What the lines with a value are. If several answers apply to a line, the last of these counts. */
+    public enum Meaning {
+        SALE,
+        RETURN,
+        SKIP;
+
+        /** Returns the answer that gives this meaning to a value. */
+        public String answer(String column, String value) {
+            return name().toLowerCase(Locale.ROOT) + "=" + column + "=" + value;
+        }
+    }
+
+    /** @param role null for a column to ignore */
+    record Column(String label, Field role) {}
+
+    /** The meaning of a value in a column. */
+    public record Value(String column, String value, Meaning meaning) {}
+
+    /** @param content a {@link Column}, a {@link Value}, or the argument of any other answer */
+    private record Answer(String text, Object content) {}
+
+    private final Map<String, Answer> byQuestion;
+
+    private Answers(Map<String, Answer> byQuestion) {
+        this.byQuestion = byQuestion;
+    }
+
+    /**
+     * Returns these answers and further ones.
+     *
+     * @throws IllegalArgumentException with a message for users, if a text is no answer
+     */
+    public Answers and(List<String> texts) {
+        Map<String, Answer> all = new LinkedHashMap<>(byQuestion);
+        for (String text : texts) {
+            add(text, all);
+            if (all.size() > MAX_ANSWERS) {
+                throw new IllegalArgumentException("there are more than " + MAX_ANSWERS + " answers");
+            }
+        }
+        return new Answers(all);
+    }
+
+    private static void add(String text, Map<String, Answer> all) {
+        String[] parts = text.split("=", 3);
+        String argument = text.substring(Math.min(text.length(), parts[0].length() + 1));
+        switch (parts[0]) {
+            case "column" -> {
+                require(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
+                Field role = role(parts[1]);
+                if (role != null && !Columns.mayHaveSeveral(role)) {
+                    all.values().removeIf(old -> old.content() instanceof Column column && column.role() == role);
+                }
+                all.put("column " + key(parts[2]), new Answer(text, new Column(parts[2], role)));
+            }
+            case "sale", "return", "skip" -> {
+                require(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
+                Value value = new Value(parts[1], key(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
+                all.put("value " + key(parts[1]) + "=" + value.value(), new Answer(text, value));
+            }
+            case "once-per" -> {
+                require(!argument.isBlank(), text, "the column with the numbers of orders");
+                all.put(ORDERS, new Answer(text, argument));
+            }
+            case EACH_LINE -> all.put(ORDERS, new Answer(EACH_LINE, ""));
+            case "currency" -> {
+                require(!Money.currency(argument).isEmpty(), text, "a currency, such as USD");
+                all.put("currency", new Answer(text, Money.currency(argument)));
+            }
+            case "day-first", "month-first" -> all.put("days", new Answer(parts[0], parts[0]));
+            case GUESS -> all.put(GUESS, new Answer(GUESS, ""));
+            default -> throw new IllegalArgumentException("'" + shown(text) + "' is no answer");
+        }
+    }
+
+    private static void require(boolean holds, String text, String form) {
+        if (!holds) {
+            throw new IllegalArgumentException("--" + shown(text).replaceFirst("=", " ") + ": give " + form);
+        }
+    }
+
+    private static Field role(String name) {
+        for (Field field : Field.values()) {
+            if (field.name().equalsIgnoreCase(name)) {
+                return field;
+            }
+        }
+        if (name.equals(IGNORE)) {
+            return null;
+        }
+        String roles = Arrays.stream(Field.values()).map(Answers::word).collect(Collectors.joining(", "));
+        throw new IllegalArgumentException(
+                "'" + shown(name) + "' is no role of a column; give one of " + roles + ", " + IGNORE);
+    }
+
+    private static String word(Field role) {
+        return role == null ? IGNORE : role.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the answer that gives a column a role; null as the role ignores the column. */
+    public static String column(Field role, String label) {
+        return "column=" + word(role) + "=" + label;
+    }
+
+    /** Returns a heading or value as messages and answers write it: one short line. */
+    public static String shown(String text) {
+        String line =
+                GAPS.matcher(TextNormalizer.beginning(text)).replaceAll(" ").strip();
+        boolean isLong = line.codePointCount(0, line.length()) > MAX_LENGTH;
+        return isLong
+                ? line.substring(0, line.offsetByCodePoints(0, MAX_LENGTH)).strip()
+                : line;
+    }
+
+    /** Returns the form in which headings and values are compared: case, accents and spacing do not matter. */
+    public static String key(String text) {
+        return TextNormalizer.normalize(shown(text));
+    }
+
+    /** Returns the answers as texts, from which {@link #and} makes the same answers again. */
+    public List<String> texts() {
+        return byQuestion.values().stream().map(Answer::text).toList();
+    }
+
+    List<Column> columns() {
+        return all(Column.class);
+    }
+
+    /** Returns the meanings of values; each value is a {@link #key}. */
+    public List<Value> values() {
+        return all(Value.class);
+    }
+
+    private <T> List<T> all(Class<T> kind) {
+        return byQuestion.values().stream()
+                .map(Answer::content)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    private Optional<String> argument(String question) {
+        return Optional.ofNullable(byQuestion.get(question)).map(answer -> (String) answer.content());
+    }
+
+    /** Whether the user said how an amount counts that repeats under one order number. */
+    public boolean coversOrders() {
+        return byQuestion.containsKey(ORDERS);
+    }
+
+    /** Returns the column under each of whose values an amount counts once. */
+    public Optional<String> oncePer() {
+        return argument(ORDERS).filter(column -> !column.isEmpty());
+    }
+
+    /** Returns the currency of the shop, as {@link Money#currency} writes it. */
+    public String currency() {
+        return argument("currency").orElse(Money.REAL);
+    }
+
+    /** Returns the order of day and month. */
+    public Optional<Days.Order> order() {
+        return argument("days").map(text -> text.equals("day-first") ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST);
+    }
+
+    public boolean isGuessing() {
+        return byQuestion.containsKey(GUESS);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.regente.sales.table;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+
+/** Detects the encoding of a text file. */
+final class Encodings {
+    static final Charset WINDOWS_1252 = Charset.forName("windows-1252");
+
+    /** The first byte of most accented letters in UTF-8. In Windows-1252 the second one is a symbol that does not follow a letter. */
+    private static final int UTF8_LEAD = 0xC3;
+
+    /** Letters in the encodings of MS-DOS and old Macs; in Windows-1252 they are symbols that do not follow a letter. */
+    private static final String OTHER_LETTERS =
+            "\u0081\u0082\u0083\u0084\u0086\u0087\u0088\u0089\u008B\u008D\u008F\u0090\u0098\u009B\u009D";
+
+    private Encodings() {}
+
+    /** Detects UTF-16 by its byte-order mark or zeros. Any other text is UTF-8 if the whole file is valid UTF-8, else Windows-1252. */
+    static Charset detect(FileContent content, byte[] start) throws IOException {
+        int first = start[0] & 0xFF;
+        int second = start.length > 1 ? start[1] & 0xFF : 1;
+        if ((first == 0xFF && second == 0xFE) || (first == 0xFE && second == 0xFF)) {
+            return StandardCharsets.UTF_16;
+        }
+        if (first == 0 || second == 0) {
+            return first == 0 ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+        }
+        try (Reader text = new InputStreamReader(content.open(), StandardCharsets.UTF_8.newDecoder())) {
+            char[] buffer = new char[65_536];
+            while (text.read(buffer) >= 0) {
+                // only checks that the whole file is valid UTF-8
+            }
+            return StandardCharsets.UTF_8;
+        } catch (CharacterCodingException e) {
+            rejectOtherEncodings(content);
+            return WINDOWS_1252;
+        }
+    }
+
+    private static void rejectOtherEncodings(FileContent content) throws IOException {
+        try (InputStream in = new BufferedInputStream(content.open())) {
+            int before = 0;
+            boolean euro = false;
+            for (int next = in.read(); next >= 0; next = in.read()) {
+                // a euro sign inside a word is the Ç of MS-DOS
+                boolean letters = euro && Character.isLetter(next);
+                euro = next == 0x80 && Character.isLetter(before);
+                if (letters || (OTHER_LETTERS.indexOf(next) >= 0 && Character.isLetter(before))) {
+                    throw new UnusableFile("file-encoding");
+                }
+                if (before == UTF8_LEAD && next >= 0x80 && next < 0xC0 && next != 0xA0) {
+                    throw new UnusableFile("file-encodings");
+                }
+                before = next;
+            }
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package dev.regente.sales.table;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What headings say about a table, beyond the roles in {@link Field}. The patterns are for {@link #normalize}d headings. */
+final class Headings {
+    static final Set<String> QUANTITIES = Set.of(
+            "quantidade", "qtd", "qtde", "quant", "quantity", "qty", "unidades", "cantidad", "cant", "menge", "anzahl");
+
+    static final Set<String> ORDER_TOTALS = Set.of("valor do pedido", "total do pedido", "order total");
+
+    /** Headings that show that an amount belongs to one item, and not to its whole order. */
+    static final Pattern ITEM_WORD = Pattern.compile(".*\\b(preco|price|preis|unit\\w*)\\b.*");
+
+    static final Pattern DATE_WORD = Pattern.compile("\\b(data|date|datum|fecha|dia|day|mes|month|monat)\\b");
+
+    /** The time zone after a heading such as {@code Created (UTC)}. */
+    static final Pattern ZONE = Pattern.compile("(.+) (utc|gmt|brt|z)(?: (\\d+).*)?");
+
+    private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
+    private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
+
+    static final Set<String> PRICES = Set.of("preco", "price", "preis");
+
+    /** Headings of sums that may or may not be part of the amount. */
+    static final Pattern OTHER_SUM = Pattern.compile(
+            ".*\\b(taxas?|tarifas?|fees?|tips?|gorjetas?|tax|taxes|vat|iva|"
+                    + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
+                    + "net|liquido|refund\\w*|reembols\\w*|estorn\\w*|devolvid\\w*|devoluc\\w*|trocas?|cashback|trinkgeld|rabatt)\\b.*");
+
+    /** Headings of amounts without a decimal separator: {@code 1990} is 19.90. */
+    static final Pattern IN_CENTS = Pattern.compile(".*\\b(centavos?|cents?|centimos?)\\b.*");
+
+    /** Headings in files of card terminals, and of sums by the way of payment, where debit and credit are kinds of cards. */
+    static final Pattern CARD = Pattern.compile(
+            "forma|.*\\b(bandeira|card|cartao|tarjeta|modalidade|nsu|stone|maquininha|parcelas?|installments?|adquirente|brand|pix|dinheiro|cash)\\b.*");
+
+    /** Headings of the two columns of a table that writes the money that came in and the money that went out apart. */
+    private static final Pattern MONEY_IN = Pattern.compile(
+            "(valor )?(a )?(cred|creditos?|credits?|entradas?|haben|haber|abonos?|ingresos?|(money|paid) in)");
+
+    private static final Pattern MONEY_OUT = Pattern.compile(
+            "(valor )?(a )?(deb|debitos?|debits?|saidas?|salidas?|soll|debe|cargos?|egresos?|(money|paid) out)");
+
+    private Headings() {}
+
+    /** Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are {@code valor}. */
+    static String normalize(String name) {
+        String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
+        return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
+    }
+
+    /** Returns the columns of money in and money out; empty unless there is one of each. */
+    static List<Integer> moneyInAndOut(List<String> names) {
+        List<Integer> found = Stream.of(MONEY_IN, MONEY_OUT)
+                .flatMap(heading -> IntStream.range(0, names.size())
+                        .filter(i -> heading.matcher(names.get(i)).matches())
+                        .boxed())
+                .toList();
+        boolean oneOfEach = found.size() == 2
+                && MONEY_IN.matcher(names.get(found.get(0))).matches()
+                && MONEY_OUT.matcher(names.get(found.get(1))).matches();
+        return oneOfEach ? found : List.of();
+    }
+
+    /** Whether one of these cells is a heading for {@code field}. */
+    static boolean hasHeading(Field field, List<String> cells) {
+        List<String> names = cells.stream().map(Headings::normalize).toList();
+        return names.stream().anyMatch(field::hasName)
+                || (field == Field.AMOUNT && !moneyInAndOut(names).isEmpty());
+    }
+
+    static List<String> normalized(List<String> cells) {
+        return cells.stream()
+                .map(Headings::normalize)
+                .filter(name -> !name.isEmpty())
+                .toList();
+    }
+}

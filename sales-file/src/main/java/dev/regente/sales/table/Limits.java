@@ -1,0 +1,54 @@
+package dev.regente.sales.table;
+
+import java.time.Duration;
+
+/**
+ * What reading one file may cost.
+ *
+ * @param lines the most lines, including empty ones
+ * @param unpackedBytes the size of the parts of a workbook that are read, and of all its cells as text
+ * @param keptBytes the memory for what a workbook stores once for many cells: texts, formulas and formats
+ * @param deadlineNanos the value of {@link System#nanoTime} at which reading ends
+ */
+public record Limits(int lines, long unpackedBytes, long keptBytes, long deadlineNanos) {
+    /** The bytes of heap for each line of a file, which hold its hashes. */
+    private static final int HEAP_PER_LINE = 50;
+
+    /** Returns the limits for a user's own file, which may fill the heap of this program and take any time. */
+    public static Limits ofOwnFile() {
+        long heap = Runtime.getRuntime().maxMemory();
+        int lines = (int) Math.min(heap / HEAP_PER_LINE, 100_000_000);
+        return new Limits(lines, 2L << 30, heap / 2, System.nanoTime() + Long.MAX_VALUE / 2);
+    }
+
+    /** Returns the limits for an upload that must be read within this time from now. */
+    public static Limits ofUpload(Duration time) {
+        return new Limits(20_000, 32L << 20, 24L << 20, System.nanoTime() + time.toNanos());
+    }
+
+    /** Throws once the deadline has passed. Readers call this for every line, so that no thread goes on after it. */
+    public void checkTime() throws UnusableFile {
+        if (System.nanoTime() - deadlineNanos >= 0) {
+            throw new UnusableFile("file-too-slow");
+        }
+    }
+
+    /** Throws if a table has this many lines, and that is too many; or if the deadline has passed. */
+    void checkLine(int count) throws UnusableFile {
+        if (count > lines) {
+            throw new UnusableFile("file-too-long", String.valueOf(lines));
+        }
+        checkTime();
+    }
+
+    /**
+     * Throws if a workbook has too much of something.
+     *
+     * @param what the word by which programs and messages tell the limits apart
+     */
+    static void check(String what, long amount, long limit) throws UnusableFile {
+        if (amount > limit) {
+            throw new UnusableFile("file-too-large", what, String.valueOf(limit));
+        }
+    }
+}

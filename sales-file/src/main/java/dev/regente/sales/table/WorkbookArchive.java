@@ -1,0 +1,194 @@
+package dev.regente.sales.table;
+
+import com.fasterxml.aalto.stax.InputFactoryImpl;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.NonWritableChannelException;
+import java.nio.channels.SeekableByteChannel;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.zip.ZipEntry;
+import javax.xml.stream.XMLInputFactory;
+import javax.xml.stream.XMLStreamConstants;
+import javax.xml.stream.XMLStreamException;
+import javax.xml.stream.XMLStreamReader;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * The XML parts of a workbook, read in bounded memory and time. It uses the same ZIP and XML parsers as the library that reads the cells,
+ * so both see the same content. Not thread-safe.
+ */
+final class WorkbookArchive implements Closeable {
+    private static final int MAX_DIRECTORY_BYTES = 1 << 20;
+    private static final int MAX_DIRECTORY_FIELD_BYTES = 4_096;
+
+    /** For one tag, text or comment. The longest text of a cell fits, even if each character is escaped. */
+    private static final int MAX_TOKEN_BYTES = 512 << 10;
+
+    private static final int MAX_DEPTH = 64;
+    private static final int MAX_ATTRIBUTES = 200;
+
+    private final Limits limits;
+    private final ZipFile zip;
+    private long unpacked;
+
+    /** Receives each start tag, end tag and text of a part. */
+    interface Events {
+        void accept(XMLStreamReader xml) throws IOException;
+    }
+
+    WorkbookArchive(FileContent content) throws IOException {
+        limits = content.limits();
+        DirectoryLimit channel = new DirectoryLimit(content.openChannel());
+        try {
+            zip = ZipFile.builder().setSeekableByteChannel(channel).get();
+            for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+                Limits.check("unpacked", entry.getSize(), limits.unpackedBytes());
+            }
+        } catch (IOException | RuntimeException e) {
+            channel.close();
+            throw e;
+        }
+        channel.isDirectoryRead = true;
+    }
+
+    /** Passes a part to {@code events}; nothing if there is no such part. */
+    void read(String name, Events events) throws IOException {
+        String wanted = name.startsWith("/") ? name.substring(1) : name;
+        List<ZipArchiveEntry> found = Collections.list(zip.getEntries()).stream()
+                .filter(entry -> entry.getName().equalsIgnoreCase(wanted))
+                .toList();
+        for (ZipArchiveEntry entry : found) {
+            if (found.size() > 1 || (entry.getMethod() != ZipEntry.DEFLATED && entry.getMethod() != ZipEntry.STORED)) {
+                throw new UnusableFile("file-workbook");
+            }
+            try (SizeLimit in = new SizeLimit(zip.getInputStream(entry))) {
+                parse(in, events);
+            } catch (XMLStreamException e) {
+                throw new IOException(e);
+            }
+        }
+    }
+
+    private void parse(SizeLimit in, Events events) throws IOException, XMLStreamException {
+        XMLInputFactory factory = new InputFactoryImpl();
+        factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
+        factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
+        XMLStreamReader xml = factory.createXMLStreamReader(in);
+        Set<String> prefixes = new HashSet<>();
+        int depth = 0;
+        while (xml.hasNext()) {
+            int event = xml.next();
+            if (event == XMLStreamConstants.START_ELEMENT) {
+                for (int i = 0; i < xml.getNamespaceCount(); i++) {
+                    prefixes.add(xml.getNamespacePrefix(i));
+                }
+                Limits.check("depth", ++depth, MAX_DEPTH);
+                Limits.check("attributes", Math.max(xml.getAttributeCount(), prefixes.size()), MAX_ATTRIBUTES);
+            } else if (event == XMLStreamConstants.END_ELEMENT) {
+                depth--;
+            }
+            events.accept(xml);
+            in.tokenBytes = 0;
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        zip.close();
+    }
+
+    /** Counts what is unpacked, since the sizes in an archive's directory may be false. */
+    private final class SizeLimit extends InputStream {
+        private final InputStream in;
+        private int tokenBytes;
+
+        SizeLimit(InputStream in) {
+            this.in = in;
+        }
+
+        @Override
+        public int read() throws IOException {
+            byte[] one = new byte[1];
+            return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+        }
+
+        @Override
+        public int read(byte[] buffer, int offset, int length) throws IOException {
+            int count = in.read(buffer, offset, length);
+            unpacked += Math.max(count, 0);
+            tokenBytes += Math.max(count, 0);
+            Limits.check("unpacked", unpacked, limits.unpackedBytes());
+            Limits.check("tag", tokenBytes, MAX_TOKEN_BYTES);
+            limits.checkTime();
+            return count;
+        }
+
+        @Override
+        public void close() throws IOException {
+            in.close();
+        }
+    }
+
+    /** Bounds the directory of an archive, which the ZIP parser keeps in memory. Many of its entries can name the same bytes. */
+    private static final class DirectoryLimit implements SeekableByteChannel {
+        private final SeekableByteChannel channel;
+        private boolean isDirectoryRead;
+        private long bytes;
+
+        DirectoryLimit(SeekableByteChannel channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public int read(ByteBuffer buffer) throws IOException {
+            if (!isDirectoryRead) {
+                bytes += buffer.remaining();
+                Limits.check("directory", buffer.remaining(), MAX_DIRECTORY_FIELD_BYTES);
+                Limits.check("directory", bytes, MAX_DIRECTORY_BYTES);
+            }
+            return channel.read(buffer);
+        }
+
+        @Override
+        public int write(ByteBuffer buffer) {
+            throw new NonWritableChannelException();
+        }
+
+        @Override
+        public long position() throws IOException {
+            return channel.position();
+        }
+
+        @Override
+        public SeekableByteChannel position(long position) throws IOException {
+            channel.position(position);
+            return this;
+        }
+
+        @Override
+        public long size() throws IOException {
+            return channel.size();
+        }
+
+        @Override
+        public SeekableByteChannel truncate(long size) {
+            throw new NonWritableChannelException();
+        }
+
+        @Override
+        public boolean isOpen() {
+            return channel.isOpen();
+        }
+
+        @Override
+        public void close() throws IOException {
+            channel.close();
+        }
+    }
+}

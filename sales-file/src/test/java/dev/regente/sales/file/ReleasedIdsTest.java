@@ -1,0 +1,127 @@
+package dev.regente.sales.file;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sales.table.Answers;
+import java.nio.charset.StandardCharsets;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Answers do not change generated ids, or a file that was imported before would be recorded twice. */
+class ReleasedIdsTest {
+    private static final byte[] NET_AND_GROSS =
+            "Data;Cobrado XP;Valor\n2026-03-05;100,00;96,50\n2026-03-06;200,00;193,00\n"
+                    .getBytes(StandardCharsets.UTF_8);
+
+    private static final List<String> GROSS = List.of("column=amount=Cobrado XP");
+
+    /** Release 0.3.0 wrote the id of the import, and line and id of each sale. */
+    static List<Export> released() {
+        return Export.all("/released/0.3/ids.txt");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("released")
+    void idsAreThoseOfReleaseWhateverTheAnswers(Export export) throws Exception {
+        List<String> released = List.of(export.expected().split(" ", -1));
+        List<String> answers =
+                new ArrayList<>(Upload.check(export.bytes(), List.of()).offeredAnswers());
+        answers.add("each-line");
+
+        assertThat(ids(export, List.of(Answers.GUESS))).isEqualTo(released);
+        for (String answer : answers) {
+            assertThat(ids(export, List.of(answer, Answers.GUESS)))
+                    .as(answer)
+                    .filteredOn(id ->
+                            released.stream().anyMatch(old -> old.startsWith(id.substring(0, id.indexOf(':') + 1))))
+                    .hasSizeGreaterThan(0)
+                    .isSubsetOf(released);
+        }
+    }
+
+    private static List<String> ids(Export export, List<String> answers) throws Exception {
+        Upload upload = Upload.check(export.bytes(), answers);
+        List<String> ids = new ArrayList<>(List.of("import:" + upload.file().id()));
+        upload.rows().forEach(row -> ids.add(row.line() + ":" + row.id()));
+        return ids;
+    }
+
+    /** The servers after one import. */
+    private record Imported(UUID id, List<SalesFile.Row> rows, boolean voided)
+            implements RecordedSales<RuntimeException> {
+        @Override
+        public boolean hasSale(String sale) {
+            return rows.stream().anyMatch(row -> row.id().equals(sale));
+        }
+
+        @Override
+        public Optional<String> importedFile(UUID asked) {
+            return asked.equals(id) ? Optional.of("a.csv") : Optional.empty();
+        }
+
+        @Override
+        public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) {
+            rows.forEach(row ->
+                    each.accept(new Recorded(row.id(), row.date(), row.store(), "1", row.amount(), voided, false)));
+        }
+    }
+
+    private static List<SalesFile.Row> toRecord(Upload earlier, boolean voided, Upload again) throws Exception {
+        DuplicateFinder duplicates = again.summary().duplicates();
+        Imported servers = new Imported(earlier.file().id(), earlier.rows(), voided);
+        duplicates.compare(servers, again.file(), "a.csv", again.summary().stores(), false);
+        return again.rows().stream()
+                .flatMap(row -> duplicates.toRecord(row, true).stream())
+                .toList();
+    }
+
+    @Test
+    void fileRecordedWithWrongAmountsIsNotRecordedAgainButReported() throws Exception {
+        Upload again = Upload.check(NET_AND_GROSS, GROSS);
+
+        assertThat(toRecord(Upload.check(NET_AND_GROSS, List.of(Answers.GUESS)), false, again))
+                .isEmpty();
+        assertThat(again.summary().duplicates().changedCount()).isEqualTo(2);
+    }
+
+    @Test
+    void orderRecordedOnEachLineIsReported() throws Exception {
+        byte[] file = "Pedido;Data;Valor\n7;2026-03-05;80,00\n7;2026-03-05;80,00\n".getBytes(StandardCharsets.UTF_8);
+        Upload again = Upload.check(file, List.of("once-per=Pedido"));
+
+        assertThat(toRecord(Upload.check(file, List.of(Answers.GUESS)), false, again))
+                .isEmpty();
+        assertThat(again.summary().duplicates().changedCount()).isEqualTo(1);
+    }
+
+    @Test
+    void voidedImportIsRecordedAgainWithRightAmountsAndNewIds() throws Exception {
+        Upload wrong = Upload.check(NET_AND_GROSS, List.of(Answers.GUESS));
+        Upload again = Upload.check(NET_AND_GROSS, GROSS);
+
+        List<SalesFile.Row> rows = toRecord(wrong, true, again);
+
+        assertThat(rows).extracting(SalesFile.Row::amount).containsExactly("100.00", "200.00");
+        assertThat(rows).noneMatch(row -> SalesFile.isGenerated(row.id()));
+        assertThat(again.summary().duplicates().importId(again.file()))
+                .isNotEqualTo(wrong.file().id());
+    }
+
+    /** The page of release 0.3 renamed columns, and so did users in their files. That gave other ids. */
+    @Test
+    void fileRecordedWithRenamedColumnsIsRecognized() throws Exception {
+        Map<String, String> names = Map.of("Cobrado XP", "amount", "Valor", "");
+        Upload renamed = Upload.check(
+                NET_AND_GROSS, new SalesFile.Hints(null, null, null, "centro", null, Upload.HINTS.zone(), names));
+
+        assertThat(toRecord(renamed, false, Upload.check(NET_AND_GROSS, GROSS))).isEmpty();
+    }
+}

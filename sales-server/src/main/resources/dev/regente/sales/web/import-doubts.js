@@ -1,0 +1,48 @@
+// The questions about a file, and the answers that this browser keeps for files with the same headings. An answer is a text, as the
+// server takes it: column=amount=Gross, skip=Type=Transfer.
+
+import { make } from './dom.js';
+import { device } from './storage.js';
+import { money, number, say } from './words.js';
+
+const plain = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').replace(/\s+/g, ' ').trim().toLowerCase();
+const keyOf = (headings) => 'regente.layout.' + headings.map(plain).join('\n').trimEnd();
+
+export function savedAnswers(headings) {
+  const saved = device.get(keyOf(headings));
+  return Array.isArray(saved) ? saved : [];
+}
+
+export function saveAnswers(headings, answers) {
+  if (answers.length > 0) device.set(keyOf(headings), answers);
+  else device.remove(keyOf(headings));
+}
+
+/** Returns the words of the button for an answer. */
+function verb(answer) {
+  const [option, argument] = answer.split('=');
+  return say('import.answer.' + (option === 'column' && argument === 'ignore' ? 'ignore' : option));
+}
+
+function table(id, title, choices, name, buttons) {
+  const heads = [make('td', {}), ...['import.lines', 'import.sum'].map((key) => make('th', { scope: 'col', class: 'number' }, say(key))), buttons ? make('td', {}) : null];
+  const row = (choice) => make('tr', {}, make('th', { scope: 'row' }, name(choice)), make('td', { class: 'number' }, number(choice.lines)),
+    make('td', { class: 'number' }, money(choice.total)), buttons ? make('td', {}, ...buttons(choice)) : null);
+  return make('div', { class: buttons ? 'doubt' : 'breakdown' }, make('h3', { id }, title),
+    make('div', { class: 'scroll', tabindex: 0, role: 'region', 'aria-labelledby': id },
+      make('table', {}, make('thead', {}, make('tr', {}, ...heads)), make('tbody', {}, ...choices.map(row)))));
+}
+
+/** Returns an element for each question; its buttons call `onAnswer` with their answer. */
+export function questions(doubts, disabled, onAnswer) {
+  return doubts.map(({ kind, column, choices }, index) => {
+    const name = ({ text }) => (kind === 'order' ? say('import.doubt.' + text) : text);
+    const buttons = (choice) => choice.answers.map((answer) => make('button', { type: 'button', class: 'small', disabled, 'data-answer': answer,
+      'aria-label': `${name(choice)}: ${verb(answer)}`, onclick: () => onAnswer(answer) }, verb(answer)));
+    return table('import-doubt-' + index, say('import.doubt.' + (column === '' ? 'stated-currency' : kind), column), choices, name, buttons);
+  });
+}
+
+/** Returns an element with the sums by value for each column. */
+export const breakdowns = (columns) => columns.map(({ column, choices }, index) =>
+  table('import-sums-' + index, say('import.by-value', column), choices, ({ text }) => text || say('import.no-value'), null));
