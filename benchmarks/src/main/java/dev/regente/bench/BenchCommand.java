@@ -7,6 +7,7 @@ import dev.regente.bench.election.FailoverBench;
 import dev.regente.bench.election.RestBench;
 import dev.regente.bench.sales.ChaosBench;
 import dev.regente.bench.sales.CrowdBench;
+import dev.regente.bench.sales.ImportBench;
 import dev.regente.bench.sales.SalesBench;
 import dev.regente.bench.sales.VolumeBench;
 import picocli.CommandLine.Command;
@@ -27,6 +28,7 @@ import picocli.CommandLine.Spec;
             ElectionsBench.class,
             SalesBench.class,
             ChaosBench.class,
+            ImportBench.class,
             VolumeBench.class,
             CrowdBench.class,
             HelpCommand.class
@@ -40,6 +42,6 @@ public final class BenchCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "say what to measure: failover, database, rest, cold, elections, sales, chaos, volume or crowd");
+                "say what to measure: failover, database, rest, cold, elections, sales, import, chaos, volume or crowd");
     }
 }

@@ -1,0 +1,171 @@
+package dev.regente.bench.sales;
+
+import dev.regente.bench.tool.Arguments;
+import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.Report;
+import java.io.BufferedWriter;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.ToDoubleFunction;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code regente bench import}: measures what the command {@code sales import} costs its own machine. */
+@Command(
+        name = "import",
+        description = "Measures the processor time and memory of sales import, beside FastCSV reading the same file.",
+        mixinStandardHelpOptions = true,
+        sortOptions = false)
+public final class ImportBench extends Measurement {
+    private static final String MAIN = "dev.regente.cli.Main";
+    private static final List<String> STORES = List.of("max-atacado-sul", "atakadao-norte", "martins-1", "martins-2");
+    private static final List<String> PAYMENTS = List.of("Pix", "Dinheiro", "Cartão de crédito", "Cartão de débito");
+
+    @Option(names = "--lines", defaultValue = "100000", description = "Sales in the file (default: ${DEFAULT-VALUE}).")
+    private int lines;
+
+    @Option(names = "--rounds", defaultValue = "3", description = "Runs of each program (default: ${DEFAULT-VALUE}).")
+    private int rounds;
+
+    @Option(
+            names = "--older",
+            paramLabel = "DIR",
+            description = "Also measure the release whose jars are in this directory.")
+    private Path older;
+
+    private Path directory;
+
+    private record Cost(double seconds, double mebibytes) {}
+
+    @Override
+    protected boolean measure(Report report) throws IOException, InterruptedException {
+        between("--lines", lines, 1, 1_000_000);
+        between("--rounds", rounds, 1, 20);
+        report.begin(
+                "Importing a file",
+                String.format(Locale.ROOT, "A CSV file of %,d sales with eight columns.", lines)
+                        + " Each program runs in a new JVM with the launcher's heap and compiler, but without its archive of"
+                        + " classes; the figures are medians for that whole process, without the server. Each import is of"
+                        + " days on which the server has no sales yet.");
+        directory = newDirectory();
+        String own = System.getProperty("java.class.path");
+        Map<String, String> builds = new LinkedHashMap<>(Map.of("", own));
+        if (older != null) {
+            builds.put(", older release", older + File.separator + "*" + File.pathSeparator + own);
+        }
+        Map<String, List<Cost>> costs = new LinkedHashMap<>();
+        try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 1)) {
+            cluster.processes().startAll();
+            cluster.awaitPrincipal();
+            String server = "http://127.0.0.1:" + cluster.port(1);
+            run(own, MAIN, sales("login", "--servers", server, "--cpf", "45678901234", "--password-stdin"), "");
+            int files = 0;
+            for (int round = 0; round < rounds; round++) {
+                for (Map.Entry<String, String> build : builds.entrySet()) {
+                    String file = writeFile(files++).toString();
+                    Map<String, Cost> found = new LinkedHashMap<>();
+                    found.put(
+                            "FastCSV alone",
+                            run(own, MeasuredReader.Fields.class.getName(), List.of(file), lines + " lines"));
+                    found.put(
+                            "`import --dry-run`" + build.getKey(),
+                            run(
+                                    build.getValue(),
+                                    MAIN,
+                                    sales("import", file, "--dry-run"),
+                                    "\"sales\":" + lines + ","));
+                    found.put(
+                            "`import`" + build.getKey(),
+                            run(build.getValue(), MAIN, sales("import", file), "\"recorded\":" + lines + ","));
+                    found.forEach((name, cost) -> costs.computeIfAbsent(name, any -> new ArrayList<>())
+                            .add(cost));
+                }
+            }
+        }
+        report.columns("program | processor time, s | most memory in RAM, MiB");
+        costs.forEach((name, all) ->
+                report.row("%s | %.2f | %.0f", name, median(all, Cost::seconds), median(all, Cost::mebibytes)));
+        return true;
+    }
+
+    private static double median(List<Cost> costs, ToDoubleFunction<Cost> figure) {
+        return costs.stream().mapToDouble(figure).sorted().toArray()[costs.size() / 2];
+    }
+
+    private List<String> sales(String... words) {
+        return Arguments.of("sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
+    }
+
+    /** Writes the same sales each time, on days of their own. */
+    private Path writeFile(int number) throws IOException {
+        Path file = directory.resolve("sales.csv");
+        Random random = new Random(1);
+        DateTimeFormatter days = DateTimeFormatter.ofPattern("dd/MM/uuuu");
+        LocalDate first = LocalDate.of(2010, 1, 1).plusDays(100L * number);
+        try (BufferedWriter out = Files.newBufferedWriter(file)) {
+            out.write("Cupom;Data;Hora;Loja;Produto;Valor;Forma de pagamento;Desconto\r\n");
+            for (int i = 0; i < lines; i++) {
+                out.write(String.format(
+                        Locale.ROOT,
+                        "%06d;%s;%02d:%02d;%s;Produto %d;%d,%02d;%s;0,00\r\n",
+                        i + 1,
+                        days.format(first.plusDays(i * 90L / lines)),
+                        8 + random.nextInt(12),
+                        random.nextInt(60),
+                        STORES.get(random.nextInt(STORES.size())),
+                        random.nextInt(500),
+                        1 + random.nextInt(500),
+                        random.nextInt(100),
+                        PAYMENTS.get(random.nextInt(PAYMENTS.size()))));
+            }
+        }
+        return file;
+    }
+
+    /** @param expected a part of the output that shows that the program did all its work */
+    private Cost run(String classPath, String mainClass, List<String> arguments, String expected)
+            throws IOException, InterruptedException {
+        Path cost = directory.resolve("cost");
+        Path output = directory.resolve("output");
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        List<String> command = Arguments.of(
+                java,
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx256m",
+                "-cp",
+                classPath,
+                MeasuredReader.class.getName(),
+                cost,
+                mainClass,
+                arguments);
+        Process process = new ProcessBuilder(command)
+                .redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
+                        .toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            int status = process.waitFor();
+            String printed = new String(Files.readAllBytes(output), StandardCharsets.UTF_8);
+            if (status != 0 || !printed.contains(expected)) {
+                throw new IOException(arguments + " failed: " + printed);
+            }
+        } finally {
+            process.destroyForcibly();
+        }
+        String[] figures = Files.readString(cost).split(" ", -1);
+        return new Cost(Long.parseLong(figures[0]) / 1e3, Long.parseLong(figures[1]) / 1024.0);
+    }
+}

@@ -1,0 +1,51 @@
+package dev.regente.bench.sales;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+
+/** A process of {@link ImportBench}: runs a program, and writes what it has cost into a file when it exits. */
+public final class MeasuredReader {
+    private MeasuredReader() {}
+
+    /** @param arguments the file for milliseconds of processor time and KiB of memory, the main class, and its arguments */
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> writeCost(Path.of(arguments[0]))));
+        Object rest = Arrays.copyOfRange(arguments, 2, arguments.length);
+        Class.forName(arguments[1]).getMethod("main", String[].class).invoke(null, rest);
+    }
+
+    private static void writeCost(Path file) {
+        Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        Path status = Path.of("/proc/self/status");
+        try {
+            String peak = !Files.exists(status)
+                    ? "0"
+                    : Files.readAllLines(status).stream()
+                            .filter(line -> line.startsWith("VmHWM:"))
+                            .map(line -> line.replaceAll("\\D", ""))
+                            .findFirst()
+                            .orElse("0");
+            Files.writeString(file, cpu.toMillis() + " " + peak);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Splits a file into fields with FastCSV, and does nothing else. */
+    public static final class Fields {
+        private Fields() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (CsvReader<CsvRecord> csv =
+                    CsvReader.builder().fieldSeparator(';').ofCsvRecord(Path.of(arguments[0]))) {
+                System.out.println(csv.stream().count() - 1 + " lines");
+            }
+        }
+    }
+}
