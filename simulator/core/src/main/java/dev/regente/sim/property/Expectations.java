@@ -37,6 +37,9 @@ public final class Expectations implements Checker {
 
         abstract void check(World world);
 
+        /** A process has started. Nodes that restart together do so one after the other, so this moment is not over yet. */
+        void processStarted(long nanos) {}
+
         /** The result if nothing more happens. */
         boolean resultAtEnd(World world) {
             return false;
@@ -105,6 +108,9 @@ public final class Expectations implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         for (int i = 0; i < watched.size(); i++) {
+            if (o.kind() == Occurrence.Kind.STARTED) {
+                watched.get(i).processStarted(world.now());
+            }
             if (watched.get(i).held == null) {
                 watched.get(i).check(world);
             }
@@ -127,6 +133,10 @@ public final class Expectations implements Checker {
         return results;
     }
 
+    private boolean isTrue(Proposition what, World world) {
+        return propositions.isDefined(what, world) && propositions.holds(what, world);
+    }
+
     private final class Always extends Expectation {
         private final Proposition what;
 
@@ -137,7 +147,7 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
-            if (!propositions.holds(what, world)) {
+            if (propositions.isDefined(what, world) && !propositions.holds(what, world)) {
                 held = false;
                 if (!what.isCheck()) { // otherwise a checker has already reported it, with more detail
                     world.violation(what.toString(), null, "must always hold");
@@ -153,6 +163,7 @@ public final class Expectations implements Checker {
 
     private final class Sometimes extends Expectation {
         private final Proposition what;
+        private long heldAt = NEVER;
 
         Sometimes(Proposition what) {
             super("sometimes " + what);
@@ -161,8 +172,16 @@ public final class Expectations implements Checker {
 
         @Override
         void check(World world) {
-            if (propositions.holds(what, world)) {
+            if (isTrue(what, world)) {
                 held = true;
+                heldAt = world.now();
+            }
+        }
+
+        @Override
+        void processStarted(long nanos) {
+            if (heldAt == nanos && what.name().equals("agreed-leader") && !what.negated()) {
+                held = null;
             }
         }
     }
@@ -186,7 +205,14 @@ public final class Expectations implements Checker {
                 late = false;
             } else if (reachedAfter != faultEnd) {
                 late = late || world.now() > faultEnd + goal.withinNanos();
-                reachedAfter = !late && propositions.holds(goal.what(), world) ? faultEnd : NEVER;
+                reachedAfter = !late && isTrue(goal.what(), world) ? faultEnd : NEVER;
+            }
+        }
+
+        @Override
+        void processStarted(long nanos) {
+            if (reachedAfter == nanos && goal.what().name().equals("agreed-leader")) {
+                reachedAfter = NEVER;
             }
         }
 
@@ -216,9 +242,9 @@ public final class Expectations implements Checker {
         void check(World world) {
             if (since != NEVER && world.now() > since + goal.withinNanos()) {
                 held = false;
-            } else if (propositions.holds(goal.to(), world)) {
+            } else if (isTrue(goal.to(), world)) {
                 since = NEVER;
-            } else if (since == NEVER && propositions.holds(goal.from(), world)) {
+            } else if (since == NEVER && isTrue(goal.from(), world)) {
                 since = world.now();
             }
         }

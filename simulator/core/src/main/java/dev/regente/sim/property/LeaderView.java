@@ -38,6 +38,9 @@ public final class LeaderView implements Checker {
     private final Map<NodeId, PublishedView> views = new HashMap<>(); // never iterated: its order is undefined
     private final Map<NodeId, Integer> followers = new TreeMap<>();
     private final Set<NodeId> electedNodes = new TreeSet<>();
+    /** The nodes that start at time zero, and have not had their turn. */
+    private final Set<NodeId> notStarted = new TreeSet<>();
+
     private int running;
     private int elections;
     private final List<Object> leaders = new ArrayList<>();
@@ -62,6 +65,20 @@ public final class LeaderView implements Checker {
         reportFromNanos = nanos;
     }
 
+    /** Names the nodes of the run, and those of them that do not start at time zero. */
+    public void startsWith(List<NodeId> nodes, List<NodeId> down) {
+        notStarted.addAll(nodes);
+        down.forEach(notStarted::remove);
+    }
+
+    /**
+     * Whether some of the nodes that start at time zero have not had their turn. They start together, so a state in between
+     * only shows the order of their list.
+     */
+    boolean isStarting(World world) {
+        return !notStarted.isEmpty() && world.now() == 0;
+    }
+
     @Override
     public void after(Occurrence o, World world) {
         NodeId node = o.node();
@@ -76,6 +93,10 @@ public final class LeaderView implements Checker {
             processEnded(node);
             views.put(node, new PublishedView());
             running++;
+            notStarted.remove(node);
+            if (agreedAtMillis != null && agreedAtMillis == world.now() / 1e6) {
+                agreedAtMillis = null; // of nodes that restart together, only the first ones had agreed
+            }
         }
         List<Notice> notices = o.notices();
         for (int i = 0; i < notices.size(); i++) {
@@ -193,7 +214,7 @@ public final class LeaderView implements Checker {
 
     /** The leader that all running nodes follow and that leads; null if there is none. */
     public NodeId agreedLeader(World world) {
-        if (followers.size() != 1) {
+        if (followers.size() != 1 || isStarting(world)) {
             return null;
         }
         Map.Entry<NodeId, Integer> only = followers.entrySet().iterator().next();

@@ -16,6 +16,9 @@ import java.util.TreeSet;
 
 /** Evaluates propositions after the current event. Must be called right after the {@link LeaderView}. */
 public final class PropositionEvaluator implements Checker {
+    private static final Set<String> ABOUT_EVENTS =
+            Set.of("elected", "revoked", "suspected", "trusted", "crashed", "started", "sent", "received", "explained");
+
     private final LeaderView view;
     private final Map<String, Long> sent = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<Proposition, MessagePattern> patterns =
@@ -59,6 +62,11 @@ public final class PropositionEvaluator implements Checker {
         return evaluate(what, world) != what.negated();
     }
 
+    /** Whether a proposition has a value now. One about a state has none until all first processes have started. */
+    boolean isDefined(Proposition what, World world) {
+        return !view.isStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
+    }
+
     private boolean evaluate(Proposition what, World world) {
         return switch (what.name()) {
             case "leads" -> view.leads(what.node(0), world);
@@ -83,9 +91,10 @@ public final class PropositionEvaluator implements Checker {
             case "stale-write-refused" -> staleRefused > 0;
             case "no-stale-writes" -> staleAccepted == 0;
             case "one-view" -> !view.hasConflict();
-            case "elected", "revoked", "suspected", "trusted", "crashed", "started", "sent", "received", "explained" ->
-                lastEvent != null && matchesEvent(what, lastEvent);
-            default -> !broken.contains(what.name());
+            default ->
+                ABOUT_EVENTS.contains(what.name())
+                        ? lastEvent != null && matchesEvent(what, lastEvent)
+                        : !broken.contains(what.name());
         };
     }
 

@@ -30,6 +30,9 @@ final class AgreedLeaderCheck implements Checker {
     public void after(Occurrence o, World world) {
         long faultEnd = lastFaultEnd.getAsLong();
         long boundNanos = bound.getAsLong();
+        if (o.kind() == Occurrence.Kind.STARTED && world.now() == agreedAfter) {
+            agreedAfter = -1; // the last fault ends with this start: the new process must agree too
+        }
         if (boundNanos == 0 || decided || world.now() < faultEnd || agreedAfter == faultEnd) {
             return;
         }

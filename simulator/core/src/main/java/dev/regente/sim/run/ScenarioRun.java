@@ -242,6 +242,7 @@ public final class ScenarioRun {
                 simulation.withoutFingerprint();
             }
             systemRun.settle(simulation);
+            view.startsWith(scenario.cluster().ids(), scenario.cluster().down());
             if (scenario.warmUpNanos() > 0) {
                 view.reportFrom(scenario.warmUpNanos());
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
