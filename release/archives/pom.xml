@@ -64,6 +64,23 @@
   <build>
     <plugins>
       <plugin>
+        <!-- the tests install the archive, so they run after it is made -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>integration-test</phase>
+            <configuration>
+              <forkCount>1</forkCount>
+              <systemPropertyVariables>
+                <regente.version>${project.version}</regente.version>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
         <version>2.7.0</version>
@@ -200,4 +217,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- see the parent -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!regente.lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
