@@ -22,11 +22,11 @@ final class AmountSurvey {
     private static final Pattern MONEY = Pattern.compile(
             "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|price|betrag|net|liquido)\\b");
 
-    /** Numbers that are never the amount of a sale, however large they are. */
-    private static final Pattern NEVER =
+    /** Numbers that are no rivals of an amount, however large they are, unless its heading says that it is net. */
+    private static final Pattern NO_RIVAL =
             Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
-                    + "|weight|troco|change|recebido|tendered|limite?|meta|target|estoque|stock|parcelas?|instal+ments?|pontos|points|itens"
-                    + "|items|qtde?|quantidade|quantity|hora|time|id|cod|codigo|numero|converted)\\b");
+                    + "|weight|troco|change|recebido|tendered|limite?|meta|target|estoque|stock|parcelas?|instal+ments?|pontos|points"
+                    + "|qtde?|quantidade|quantity|hora|time|id|cod|codigo|numero|converted)\\b");
 
     /** Headings of what a customer paid in the end, which may be less than the first amount of a sale. */
     private static final Pattern FINAL =
@@ -82,7 +82,8 @@ final class AmountSurvey {
         chosen = new Sums(columns.indexes(Field.AMOUNT).get(0));
         for (int index : unknown) {
             if (!columns.isQuantity(index)
-                    && !NEVER.matcher(columns.name(index)).find()) {
+                    && (columns.hasNetAmounts()
+                            || !NO_RIVAL.matcher(columns.name(index)).find())) {
                 others.add(new Sums(index));
             }
         }

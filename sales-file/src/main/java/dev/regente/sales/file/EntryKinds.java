@@ -76,7 +76,7 @@ final class EntryKinds {
         }
     }
 
-    private static final Set<Kind> NO_SALES = Set.of(Kind.CANCELLED, Kind.DOUBTFUL, Kind.RETURN, Kind.OTHER_ENTRY);
+    private static final Set<Kind> TAKEN_BACK = Set.of(Kind.CANCELLED, Kind.DOUBTFUL, Kind.RETURN);
 
     /** What the status of a sale says. */
     private record Status(boolean takenBack, boolean partly, boolean pending) {
@@ -131,9 +131,14 @@ final class EntryKinds {
         cards = columns.hasCards();
     }
 
-    /** Whether a kind of entry or a status is known to say that its line is not an ordinary sale. */
-    static boolean isNoSale(String text) {
-        return NO_SALES.contains(Kind.of(text)) || Status.of(text).takenBack();
+    /** Whether a kind of entry or a status is known to say that a sale was returned, exchanged or cancelled. */
+    static boolean isTakenBack(String text) {
+        return TAKEN_BACK.contains(Kind.of(text)) || Status.of(text).takenBack();
+    }
+
+    /** Whether a kind of entry is known to be neither a sale nor a return. */
+    static boolean isOtherEntry(String text) {
+        return Kind.of(text) == Kind.OTHER_ENTRY;
     }
 
     /** Whether a status says that a sale may not be paid yet. */

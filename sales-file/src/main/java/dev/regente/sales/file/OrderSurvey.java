@@ -75,11 +75,10 @@ final class OrderSurvey {
                 .filter(index -> ORDER.matcher(columns.name(index)).matches())
                 .forEach(named::add);
         named.stream().limit(MAX_NAMED_COLUMNS).forEach(index -> candidates.add(new Numbers(index, true)));
-        if (named.isEmpty()) {
-            unknown.stream()
-                    .filter(index -> !NO_ORDER.matcher(columns.name(index)).find())
-                    .forEach(index -> candidates.add(new Numbers(index, false)));
-        }
+        unknown.stream()
+                .filter(index -> !named.contains(index)
+                        && !NO_ORDER.matcher(columns.name(index)).find())
+                .forEach(index -> candidates.add(new Numbers(index, false)));
     }
 
     /** Returns what the lines of one order have in common. Tills count their numbers anew in each store, and some on each day. */
@@ -153,7 +152,7 @@ final class OrderSurvey {
 
     /** @param hasOtherMoney whether the table has columns of money besides the amount */
     Optional<Doubt> doubt(boolean hasOtherMoney) {
-        if (columns.isPrice(amountColumn)) {
+        if (columns.isPrice(amountColumn) && !columns.name(amountColumn).contains("total")) {
             return Optional.empty();
         }
         for (Numbers column : candidates) {

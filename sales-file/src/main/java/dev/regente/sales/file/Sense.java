@@ -11,8 +11,10 @@ enum Sense {
     /** Says that nothing happened, such as "no" or "not refunded". */
     NOTHING("|no?|nao|false|falso|[-0.,]+|r\\$ ?[0.,]+|n/?a|none|null|nenhum[a]?|ningun[ao]"
             + "|(nao|sem|not|no|sin)[ _](cancel|estorn|devol|reembols|refund|return|disput|contesta|chargeback)\\w*"),
-    /** A return, a cancellation, a fee or another entry that {@link EntryKinds} does not count as a sale. */
+    /** A return, an exchange or a cancellation, by the words of {@link EntryKinds}. */
     BACK(""),
+    /** A fee, a payout or another entry that is neither a sale nor a return, by the same words. */
+    OTHER_ENTRY(""),
     SALE(
             "(vend|vent)as?\\b.*|(sale|charge)s?\\b.*|(order|pedido|recebimento|settlement|receita|cobranca|capture|verkauf)s?"
                     + "|(payment|pagamento|pago|pix) (received|recebido|recibido|aprovado)|(order|website|mobile|express checkout) payment"),
@@ -53,8 +55,11 @@ enum Sense {
         if (NOTHING.words.matcher(plain).matches()) {
             return NOTHING;
         }
-        if (EntryKinds.isNoSale(text)) {
+        if (EntryKinds.isTakenBack(text)) {
             return BACK;
+        }
+        if (EntryKinds.isOtherEntry(text)) {
+            return OTHER_ENTRY;
         }
         if (EntryKinds.isPending(text)) {
             return PROGRESS;

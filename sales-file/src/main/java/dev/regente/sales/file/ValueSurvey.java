@@ -266,6 +266,7 @@ final class ValueSurvey {
         boolean hasKnown = isNamed
                 ? hasSales
                         || any(values, Sense.BACK)
+                        || any(values, Sense.OTHER_ENTRY)
                         || any(values, Sense.SALE_OR_EXPENSE)
                         || any(values, Sense.PROGRESS)
                 : values.stream().anyMatch(lines -> Sense.isKindOfEntry(lines.text));
@@ -278,7 +279,10 @@ final class ValueSurvey {
                 return false;
             }
             return switch (meanings.sense(lines.text)) {
-                case NOTHING, BACK, SALE, PROGRESS, PAYMENT -> false;
+                case NOTHING, SALE, PROGRESS, PAYMENT -> false;
+                // known words, which the lists do not apply to every column
+                case BACK -> hasKnown && lines.whole > 0;
+                case OTHER_ENTRY -> lines.counted > 0 && (hasKnown || isNegative || isAnswered);
                 case SALE_OR_EXPENSE -> isNegative || (hasSales && column.topic != Topic.STATUSES);
                 case MOVEMENT ->
                     isNegative
@@ -297,7 +301,10 @@ final class ValueSurvey {
         Sense sense = meanings.sense(lines.text);
         return lines.bareNegative > 0
                 && lines.positive == 0
-                && (sense == Sense.UNKNOWN || sense == Sense.MOVEMENT || sense == Sense.SALE_OR_EXPENSE);
+                && (sense == Sense.UNKNOWN
+                        || sense == Sense.MOVEMENT
+                        || sense == Sense.OTHER_ENTRY
+                        || sense == Sense.SALE_OR_EXPENSE);
     }
 
     /** Whether no value has both signs. That says nothing if each line has a value of its own. */

@@ -3,14 +3,12 @@ package dev.regente.sales.file;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
-import com.sun.management.ThreadMXBean;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
 import dev.regente.sales.table.UnusableFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
@@ -20,11 +18,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Any bytes give sales or a refusal, and never another exception, or more garbage than a node's heap holds. */
+/** Any bytes give sales or a refusal, and never another exception. {@code .ci/fuzz} limits the heap to that of a node. */
+@Timeout(60)
 class SalesFileFuzz {
-    private static final long MAX_ALLOCATED_BYTES = 256L << 20;
 
     /** Separates the parts of a workbook in one input, since few changes of a compressed file leave it readable. */
     private static final String NEXT_PART = "\f";
@@ -117,8 +116,6 @@ class SalesFileFuzz {
         if (file == null) {
             return;
         }
-        ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long before = thread.getCurrentThreadAllocatedBytes();
         try {
             List<String> answers = new ArrayList<>(Upload.check(file, List.of()).offeredAnswers().stream()
                     .limit(1)
@@ -134,6 +131,5 @@ class SalesFileFuzz {
         } catch (UnusableFile e) {
             assertThat(e.reason()).isNotIn("file-too-slow", "file-no-column");
         }
-        assertThat(thread.getCurrentThreadAllocatedBytes() - before).isLessThan(MAX_ALLOCATED_BYTES);
     }
 }
