@@ -99,6 +99,7 @@
     <jetty.version>12.1.16</jetty.version>
     <jline.version>3.30.17</jline.version>
     <jqwik.version>1.9.3</jqwik.version>
+    <mariadb.version>3.5.6</mariadb.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.5</junit.version>
     <micrometer.version>1.16.9</micrometer.version>
@@ -275,6 +276,11 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${postgres-driver.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mariadb.jdbc</groupId>
+        <artifactId>mariadb-java-client</artifactId>
+        <version>${mariadb.version}</version>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>

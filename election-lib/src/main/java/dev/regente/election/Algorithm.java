@@ -7,6 +7,7 @@ import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
+import dev.regente.election.register.HolderIdentity;
 import dev.regente.election.register.Membership;
 import dev.regente.election.ring.ClassicSettings;
 import dev.regente.election.ring.ListRing;
@@ -22,8 +23,10 @@ public enum Algorithm {
     /** Creates the kernel of a candidate whose leaders a register confirms. */
     Kernel<ElectionMessage> registerKernel(ElectionSettings settings) {
         return switch (this) {
-            case BULLY -> new RegisterKernel(settings, Membership.REGISTER, BullyNominator::new);
-            case RING -> new RegisterKernel(settings, Membership.REGISTER, RingNominator::new);
+            case BULLY ->
+                new RegisterKernel(settings, Membership.REGISTER, BullyNominator::new, HolderIdentity::leaseNanos);
+            case RING ->
+                new RegisterKernel(settings, Membership.REGISTER, RingNominator::new, HolderIdentity::leaseNanos);
         };
     }
 

@@ -195,7 +195,7 @@ public final class ElectionBuilder {
 
     /**
      * Sets how long a voter supports a leader after a heartbeat, or how long the row of a {@link #register} supports it after a change;
-     * default 500 ms, and 3 s with a register. More than three heartbeats, and equal on all nodes.
+     * default 500 ms, and 3 s with a register. More than three heartbeats; without a register, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");

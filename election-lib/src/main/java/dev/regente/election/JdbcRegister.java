@@ -1,8 +1,10 @@
 package dev.regente.election;
 
+import dev.regente.election.jdbc.TablePlace;
 import dev.regente.election.jdbc.Tables;
 import dev.regente.election.register.Membership;
 import dev.regente.election.register.RegisterException;
+import dev.regente.election.register.RegisterSettings;
 import dev.regente.election.tcp.Address;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,25 +22,33 @@ import org.jspecify.annotations.Nullable;
  * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
  * }</pre>
  *
- * <p>Immutable. The tables are created at the first start. The election uses the database on a thread of its own, with one connection at a
- * time.
+ * <p>Immutable. The tables are looked up at the first use of the {@code DataSource}, in the schema that its connection has then, and are
+ * created only then. The election uses the database on a thread of its own, with one connection at a time.
  */
 public final class JdbcRegister {
     private static final Duration BETWEEN_SIGNS = Duration.ofSeconds(10);
 
     private final DataSource database;
+    private final TablePlace place;
     private final @Nullable Address address;
+    private final boolean hasPort;
     private final Duration interval;
 
-    private JdbcRegister(DataSource database, @Nullable Address address, Duration interval) {
+    private JdbcRegister(
+            DataSource database, TablePlace place, @Nullable Address address, boolean hasPort, Duration interval) {
+        if (address != null && !hasPort) {
+            throw new IllegalArgumentException("a candidate without a port is not reachable at " + address);
+        }
         this.database = Objects.requireNonNull(database, "database");
+        this.place = place;
         this.address = address;
+        this.hasPort = hasPort;
         this.interval = interval;
     }
 
     /** Creates a register in a database that all candidates use. */
     public static JdbcRegister of(DataSource database) {
-        return new JdbcRegister(database, null, BETWEEN_SIGNS);
+        return new JdbcRegister(database, TablePlace.DEFAULT, null, true, BETWEEN_SIGNS);
     }
 
     /**
@@ -46,27 +56,55 @@ public final class JdbcRegister {
      * orders-1.example.org:7101}.
      */
     public JdbcRegister reachableAt(String newAddress) {
-        return new JdbcRegister(database, Address.parse(newAddress), interval);
+        return new JdbcRegister(database, place, Address.parse(newAddress), hasPort, interval);
+    }
+
+    /**
+     * Returns a register whose candidate opens no port and connects to no other. It then reads the row three times per lease, and notices
+     * a killed leader only when its lease is over. It can transfer the leadership only by stepping down.
+     */
+    public JdbcRegister withoutPort() {
+        return new JdbcRegister(database, place, address, false, interval);
+    }
+
+    /** Returns a register whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
+    public JdbcRegister inSchema(String schema) {
+        return in(place.inSchema(schema));
+    }
+
+    /** Returns a register that uses the tables in this schema, spelled exactly, if the schema of the connection has none. */
+    public JdbcRegister orInSchema(String schema) {
+        return in(place.orInSchema(schema));
+    }
+
+    /** Returns a register with which an election does not start if a table is missing. */
+    public JdbcRegister neverCreateTables() {
+        return in(place.neverCreating());
+    }
+
+    private JdbcRegister in(TablePlace newPlace) {
+        return new JdbcRegister(database, newPlace, address, hasPort, interval);
     }
 
     /** Returns a register whose candidates give signs of life that often, for tests. */
     JdbcRegister withInterval(Duration betweenSigns) {
-        return new JdbcRegister(database, address, betweenSigns);
+        return new JdbcRegister(database, place, address, hasPort, betweenSigns);
     }
 
     /** Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables yourself. */
     public List<String> tableDefinitions() {
-        List<String> all = new ArrayList<>(Membership.tableDefinitions());
-        all.add(Tables.slotsDefinition(Tables.SLOTS));
+        List<String> all = new ArrayList<>(Membership.tableDefinitions(place));
+        all.add(Tables.slotsDefinition(place.qualify(Tables.SLOTS)));
         return List.copyOf(all);
     }
 
     /** Becomes a candidate. */
     Membership join(ElectionConfig config, long identity) throws RegisterException {
-        String settings = config.facts().entrySet().stream()
+        String facts = config.facts().entrySet().stream()
                 .map(fact -> fact.getKey() + " " + fact.getValue())
                 .collect(Collectors.joining(", "));
-        return Membership.join(database, config.cluster(), identity, settings, address, interval);
+        return Membership.join(
+                new RegisterSettings(database, place, address, hasPort, interval), config.cluster(), identity, facts);
     }
 
     /** Names no details of the database, which may contain a password. */

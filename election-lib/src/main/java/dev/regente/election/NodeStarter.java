@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.register.HolderIdentity;
 import dev.regente.election.register.Membership;
 import dev.regente.election.register.RegisterException;
 import dev.regente.election.runtime.NodeLoop;
@@ -128,10 +129,10 @@ final class NodeStarter implements NodeLoop.Owner {
         boolean opened = false;
         boolean started = false;
         try {
-            // for a register, each node is a new one
-            if (storage == null
-                    || config.data().isPresent()
-                    || config.register().isPresent()) {
+            if (config.register().isPresent()) {
+                // for a register, each node is a new one
+                storage = NodeStorage.inMemory(HolderIdentity.create(config.lease()));
+            } else if (storage == null || config.data().isPresent()) {
                 storage = NodeStorage.open(config.data(), config.cluster(), config.self());
             }
             opened = true;

@@ -28,6 +28,7 @@ import dev.regente.election.protocol.RegisterRule;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * The election of one candidate that a register confirms, and not a majority of voters: the node that has written itself into the
@@ -52,7 +53,7 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
     private boolean closed;
 
     /**
-     * Creates a candidate.
+     * Creates a candidate among others with the same lease.
      *
      * @param settings its roster contains this node only: the others introduce themselves
      * @param register the id under which the register gets messages
@@ -62,13 +63,30 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
         this(settings, register, algorithm, Set.of());
     }
 
+    /**
+     * Creates a candidate among others whose leases may differ.
+     *
+     * @param holderLease a pure function that returns the lease of a row's holder in nanoseconds, or 0 if it is that of this node
+     */
+    public RegisterKernel(
+            ElectionSettings settings,
+            NodeId register,
+            Function<Nominator.Confirmation, Nominator> algorithm,
+            ToLongFunction<RegisterRow> holderLease) {
+        this(new RegisterRoles(settings, register, algorithm, holderLease, Set.of()));
+    }
+
     /** Creates a candidate without some rules, for tests that show what each rule is for. */
     public RegisterKernel(
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             Set<RegisterRule> withoutRules) {
-        roles = new RegisterRoles(settings, register, algorithm, withoutRules);
+        this(new RegisterRoles(settings, register, algorithm, row -> 0, withoutRules));
+    }
+
+    private RegisterKernel(RegisterRoles roles) {
+        this.roles = roles;
         node = roles.node;
         access = roles.access;
         lead = roles.lead;

@@ -18,6 +18,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * The roles of a candidate of a register: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
@@ -38,6 +39,7 @@ final class RegisterRoles implements Nominator.Confirmation {
     final RegisterLead lead;
     final Follower follower;
     final Nominator nominator;
+    private final ToLongFunction<RegisterRow> holderLease;
     private final Set<RegisterRule> removed = EnumSet.noneOf(RegisterRule.class);
 
     /** Whether this node tries to take the row. */
@@ -56,7 +58,9 @@ final class RegisterRoles implements Nominator.Confirmation {
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
+            ToLongFunction<RegisterRow> holderLease,
             Set<RegisterRule> withoutRules) {
+        this.holderLease = holderLease;
         removed.addAll(withoutRules);
         node = new LocalNode(settings, Set.of());
         access = new RegisterAccess(node, register, removed);
@@ -267,7 +271,12 @@ final class RegisterRoles implements Nominator.Confirmation {
                 && (row.term() <= overTerm || removed.contains(RegisterRule.EXACT_RELEASE));
         return row.holder() == null || access.isOwn() || isOver || removed.contains(RegisterRule.WHOLE_WAIT)
                 ? 0
-                : Math.max(0, node.settings().times().leaseNanos() - access.unchangedNanos());
+                : Math.max(0, leaseNanosOf(row) - access.unchangedNanos());
+    }
+
+    private long leaseNanosOf(RegisterRow row) {
+        long known = holderLease.applyAsLong(row);
+        return known > 0 ? known : node.settings().times().leaseNanos();
     }
 
     @Override

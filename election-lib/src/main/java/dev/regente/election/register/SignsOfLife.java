@@ -27,7 +27,8 @@ final class SignsOfLife {
             boolean isUnchanged = last != null && last.signs() == candidate.signs();
             Seen current = isUnchanged ? last : new Seen(candidate.signs(), nowNanos);
             now.put(candidate.identity(), current);
-            if (nowNanos - current.sinceNanos() > longestNanos) {
+            // the row outlasts a lease that nobody could read afterwards
+            if (nowNanos - current.sinceNanos() - longestNanos > candidate.leaseOnlyHereNanos()) {
                 ended.add(candidate);
             }
         }

@@ -170,7 +170,11 @@ public final class NodeLoop {
         started = true;
         boolean begun = false;
         try {
-            node.mesh.open();
+            if (node.register == null || node.register.hasPort()) {
+                node.mesh.open();
+            } else {
+                node.mesh.openWithoutPort();
+            }
             node.disk.start();
             node.startRegister();
             callbacks.start();
@@ -290,6 +294,8 @@ public final class NodeLoop {
     public Explanation explainRegister(Explanation state, String election, Map<NodeId, String> links) {
         String problem = node.register.problem(election);
         Explanation answer = problem == null ? state : state.with("database", problem);
+        String obstacle = node.register.obstacle();
+        answer = obstacle == null ? answer : answer.with("waits", obstacle);
         boolean isAlone = !links.isEmpty() && !links.containsValue(LeaderLog.CONNECTED);
         return isAlone
                 ? answer.with(

@@ -115,6 +115,16 @@ final class RegisterThread {
         return reason == null ? problem() : reason;
     }
 
+    /** Says why this node only follows; null if it is a candidate. Thread-safe. */
+    @Nullable
+    String obstacle() {
+        return membership.obstacle();
+    }
+
+    boolean hasPort() {
+        return membership.hasPort();
+    }
+
     private void begin() {
         if (waitingSinceNanos == null) {
             waitingSinceNanos = NanoClock.nanos();
@@ -161,7 +171,7 @@ final class RegisterThread {
     private void sign() throws RegisterException {
         begin();
         try {
-            Map<NodeId, Address> others = membership.sign(ownAddress.get());
+            Map<NodeId, Address> others = membership.sign(ownAddress);
             loop.execute(() -> onCandidates.accept(others));
             succeeded();
         } catch (SQLException e) {

@@ -2,41 +2,67 @@ package dev.regente.election.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TablePlace;
 import dev.regente.election.jdbc.Tables;
+import dev.regente.election.jdbc.Transaction;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Instant;
-import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the slots of jobs in a database table: one row for each job. The table is created when it is first needed. */
+/**
+ * Keeps the slots of jobs in a database table: a few rows for each job. The table is looked up, and created if it is missing, at the first
+ * use of the {@code DataSource}. Immutable and thread-safe.
+ */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */
     public static final String TABLE = Tables.SLOTS;
 
     private final DataSource database;
     private final String table;
+    private final TablePlace place;
     /** What the keys of the rows begin with. */
     private final String prefix;
 
-    JdbcSlots(DataSource database, String table) {
-        this(database, table, "");
+    /** Ends a transaction before its work, because another node has taken the slot. */
+    private static final class NotTaken extends SQLException {
+        private static final long serialVersionUID = 1L;
     }
 
-    private JdbcSlots(DataSource database, String table, String prefix) {
+    JdbcSlots(DataSource database, String table) {
+        this(database, table, TablePlace.DEFAULT, "");
+    }
+
+    private JdbcSlots(DataSource database, String table, TablePlace place, String prefix) {
         this.database = database;
-        this.table = Tables.checkName(table);
+        this.table = TablePlace.checkName(table);
+        this.place = place;
         this.prefix = prefix;
     }
 
     /** Returns a store in another table. */
     public JdbcSlots inTable(String name) {
-        return new JdbcSlots(database, name, prefix);
+        return new JdbcSlots(database, name, place, prefix);
+    }
+
+    /** Returns a store whose table is in this schema (on MySQL: database), whatever schema a connection has. */
+    public JdbcSlots inSchema(String schema) {
+        return new JdbcSlots(database, table, place.inSchema(schema), prefix);
+    }
+
+    /** Returns a store that uses the table in this schema, spelled exactly, if the schema of the connection has none. */
+    public JdbcSlots orInSchema(String schema) {
+        return new JdbcSlots(database, table, place.orInSchema(schema), prefix);
+    }
+
+    /** Returns a store that fails if its table is missing. */
+    public JdbcSlots neverCreateTables() {
+        return new JdbcSlots(database, table, place.neverCreating(), prefix);
     }
 
     /**
@@ -46,7 +72,7 @@ public final class JdbcSlots implements SlotStore {
      * @param cluster the name that {@link dev.regente.election.Election#builder} got
      */
     public JdbcSlots inCluster(String cluster) {
-        return new JdbcSlots(database, table, cluster + ":");
+        return new JdbcSlots(database, table, place, cluster + ":");
     }
 
     /** Returns the key of a job's row. A name that is too long for the column is replaced by one that follows from it. */
@@ -59,74 +85,106 @@ public final class JdbcSlots implements SlotStore {
 
     /** The statement that creates the table, if you create your tables yourself. */
     public String tableDefinition() {
-        return Tables.slotsDefinition(table);
+        return Tables.slotsDefinition(place.qualify(table));
+    }
+
+    private Table table() throws SQLException {
+        return Tables.find(database, place, table, (name, dialect) -> Tables.slotsDefinition(name));
     }
 
     @Override
     public Optional<Slot> read(String job) throws SQLException {
-        return Tables.callAndCreate(
-                database, connection -> read(connection, job), connection -> List.of(tableDefinition()));
+        Table found = table();
+        return Borrowed.call(database, connection -> read(connection, found, job));
     }
 
-    private Optional<Slot> read(Connection connection, String job) throws SQLException {
-        try (PreparedStatement select =
-                connection.prepareStatement("SELECT slot_millis, token, done FROM " + table + " WHERE job = ?")) {
-            select.setString(1, key(job));
-            try (ResultSet row = select.executeQuery()) {
-                return row.next()
-                        ? Optional.of(
-                                new Slot(Instant.ofEpochMilli(row.getLong(1)), row.getLong(2), row.getInt(3) == 1))
-                        : Optional.empty();
-            }
-        }
+    private Optional<Slot> read(Connection connection, Table found, String job) throws SQLException {
+        return found
+                .query(
+                        connection,
+                        "SELECT slot_millis, token, done FROM %s WHERE job = ?",
+                        row -> new Slot(Instant.ofEpochMilli(row.getLong(1)), row.getLong(2), row.getInt(3) == 1),
+                        key(job))
+                .stream()
+                .findFirst();
     }
 
     @Override
     public boolean replace(String job, @Nullable Slot expected, Slot slot) throws SQLException {
-        return Tables.call(database, connection -> replace(connection, job, expected, slot));
+        Table found = table();
+        return Borrowed.call(
+                database,
+                connection -> expected == null
+                        ? insert(connection, found, job, slot)
+                        : update(connection, found, job, expected, slot));
     }
 
-    /** Replaces the last slot in the caller's transaction: the new slot is taken when the transaction commits. */
-    boolean replace(Connection connection, String job, @Nullable Slot expected, Slot slot) throws SQLException {
-        if (expected == null) {
-            return insert(connection, job, slot);
-        }
-        try (PreparedStatement update = connection.prepareStatement(
-                "UPDATE " + table
-                        + " SET slot_millis = ?, token = ?, done = ? WHERE job = ? AND slot_millis = ? AND token = ? AND done = ?")) {
-            set(update, 1, slot);
-            update.setString(4, key(job));
-            set(update, 5, expected);
-            if (update.executeUpdate() == 1) {
-                return true;
+    /**
+     * Replaces the last slot and does work in one transaction.
+     *
+     * @return false if another node was faster; the work has not begun
+     */
+    boolean replaceWith(String job, Slot expected, Slot slot, Transaction.Work<Boolean, Exception> work)
+            throws Exception {
+        Table found = table();
+        Transaction.Claim claim = new Transaction.Claim() {
+            @Override
+            public void make(Connection connection) throws SQLException {
+                if (!update(connection, found, job, expected, slot)) {
+                    throw new NotTaken();
+                }
             }
+
+            @Override
+            public boolean holds(Connection connection) throws SQLException {
+                return read(connection, found, job).filter(slot::equals).isPresent();
+            }
+        };
+        try {
+            return Transaction.call(database, claim, work);
+        } catch (NotTaken e) {
+            return false;
         }
-        // MySQL's driver with useAffectedRows does not count a row that had these values already
-        return slot.equals(expected)
-                && read(connection, job).filter(slot::equals).isPresent();
     }
 
-    private boolean insert(Connection connection, String job, Slot slot) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(
-                "INSERT INTO " + table + " (slot_millis, token, done, job) VALUES (?, ?, ?, ?)")) {
-            set(insert, 1, slot);
-            insert.setString(4, key(job));
-            return insert.executeUpdate() == 1;
+    private boolean update(Connection connection, Table found, String job, Slot expected, Slot slot)
+            throws SQLException {
+        int changed = found.update(
+                connection,
+                "UPDATE %s SET slot_millis = ?, token = ?, done = ?"
+                        + " WHERE job = ? AND slot_millis = ? AND token = ? AND done = ?",
+                slot.time().toEpochMilli(),
+                slot.token(),
+                slot.done() ? 1 : 0,
+                key(job),
+                expected.time().toEpochMilli(),
+                expected.token(),
+                expected.done() ? 1 : 0);
+        // MySQL's driver with useAffectedRows does not count a row that had these values already
+        return changed == 1
+                || (slot.equals(expected)
+                        && read(connection, found, job).filter(slot::equals).isPresent());
+    }
+
+    private boolean insert(Connection connection, Table found, String job, Slot slot) throws SQLException {
+        try {
+            return 1
+                    == found.update(
+                            connection,
+                            "INSERT INTO %s (slot_millis, token, done, job) VALUES (?, ?, ?, ?)",
+                            slot.time().toEpochMilli(),
+                            slot.token(),
+                            slot.done() ? 1 : 0,
+                            key(job));
         } catch (SQLException e) {
-            if (connection.getAutoCommit() && read(connection, job).isPresent()) {
+            // after any other error than a duplicate key, an equal row may be the one that this statement wrote
+            boolean isDuplicate = e.getSQLState() == null || e.getSQLState().startsWith("23");
+            if (read(connection, found, job)
+                    .filter(row -> isDuplicate || !row.equals(slot))
+                    .isPresent()) {
                 return false;
             }
             throw e;
         }
-    }
-
-    private static void set(PreparedStatement statement, int first, Slot slot) throws SQLException {
-        statement.setLong(first, slot.time().toEpochMilli());
-        statement.setLong(first + 1, slot.token());
-        statement.setInt(first + 2, slot.done() ? 1 : 0);
-    }
-
-    DataSource database() {
-        return database;
     }
 }

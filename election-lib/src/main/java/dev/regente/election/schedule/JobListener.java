@@ -14,7 +14,7 @@ public interface JobListener {
      *
      * @param slot when the job was due
      * @param time how long the work took
-     * @param failure what it threw, or null
+     * @param failure what it threw, or why its transaction was not committed; or null
      */
     default void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {}
 
@@ -24,4 +24,11 @@ public interface JobListener {
      * @param count 1 or more; of very many slots, only the first 10,000 are counted
      */
     default void missed(String job, int count) {}
+
+    /**
+     * The number of {@linkplain ScheduledJob#overdueSlots overdue slots} has changed. Called on nodes that have the job and do not lead.
+     *
+     * @param count 0 when the job runs again
+     */
+    default void overdue(String job, int count) {}
 }

@@ -4,6 +4,15 @@ package dev.regente.election.schedule;
 final class JobRows {
     private JobRows() {}
 
+    /** Returns the name of a job, or refuses it. */
+    static String checkName(String job) {
+        if (job.isEmpty() || job.length() > SlotStore.LONGEST_NAME) {
+            throw new IllegalArgumentException(
+                    "the name of a job has 1 to " + SlotStore.LONGEST_NAME + " characters, not " + job.length());
+        }
+        return job;
+    }
+
     /** Returns the name of a row of this job. A name that would be too long is shortened, and stays unique. */
     static String name(String job, String row) {
         String full = job + "/" + row;

@@ -4,7 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
-import dev.regente.election.loop.NanoClock;
+import dev.regente.election.jdbc.Borrowed;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
 import java.sql.Connection;
@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
  * A slot that was taken too early, by a node whose clock was ahead, does not hold up the slots before it. After a change of the
  * schedule, the slots of the new one begin with the release that changed it.
  *
+ * <p>With the stores of {@link SlotStore}, a run begins only when the one before has ended, also on a node that has lost the leadership;
+ * or when that node has been {@linkplain #silenceLimit silent} for too long.
+ *
  * <p>The work of a slot is not always done exactly once: a node may fail in the middle of it, and the next leader cannot know how much
  * was done. It logs this, and skips the slot or {@linkplain #repeatsInterrupted repeats} it. Only {@linkplain #inTransaction work in
  * the transaction that takes the slot} is done exactly once.
@@ -50,10 +53,9 @@ public final class ScheduledJob {
     private final String name;
     private final Schedule schedule;
     private final SlotStore slots;
-    /** The work, or null if {@link #transactionWork} is set. */
-    private final @Nullable Work work;
-
-    private final @Nullable TransactionWork transactionWork;
+    private final SlotRuns runs;
+    private final RunLock runLock;
+    private final OverdueSlots overdue;
     private final SlotClock clock;
     private final Instant createdAt;
     private final ReentrantLock running = new ReentrantLock();
@@ -66,12 +68,12 @@ public final class ScheduledJob {
     private volatile @Nullable String formerName;
     /** Why no slot can run now, or null. */
     private volatile @Nullable String trouble;
-    /** A slot whose work has ended on this node, but which is not stored as done yet; or null. */
-    private @Nullable Slot finishedSlot;
     /** The slots of the schedule count after this moment. Read once in each lead, and null before. */
     private @Nullable Instant scheduleSince;
 
     private long scheduleToken;
+    /** The listener has heard of the missed slots before this one. */
+    private Instant missedBefore = Instant.MIN;
     /** The time until the next slot, or null if it is not known. */
     private @Nullable Pause pause;
 
@@ -111,19 +113,17 @@ public final class ScheduledJob {
             @Nullable Work work,
             @Nullable TransactionWork transactionWork,
             Clock clock) {
-        if (name.isEmpty() || name.length() > SlotStore.LONGEST_NAME) {
-            throw new IllegalArgumentException(
-                    "the name of a job has 1 to " + SlotStore.LONGEST_NAME + " characters, not " + name.length());
-        }
-        this.name = name;
+        this.name = JobRows.checkName(name);
         this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.slots = Objects.requireNonNull(slots, "slots");
-        this.work = work;
-        this.transactionWork = transactionWork;
+        this.runLock = new RunLock(slots, name);
+        this.runs = new SlotRuns(name, slots, work, transactionWork, this::tell);
         this.clock = new SlotClock(name, clock);
         this.createdAt = this.clock.now();
         this.gaps = new SlotGaps(slots, name);
         this.scheduleChange = new ScheduleChange(slots, name, schedule);
+        this.overdue = new OverdueSlots(
+                name, schedule, createdAt, this::lastSlotAt, runLock, count -> tell(it -> it.overdue(name, count)));
     }
 
     /**
@@ -140,9 +140,21 @@ public final class ScheduledJob {
         return new ScheduledJob(name, schedule, slots, null, Objects.requireNonNull(work, "work"), Clock.systemUTC());
     }
 
-    /** Makes the next leader repeat a slot whose work did not end, not skip it. The old leader may still work on it. */
+    /** Makes the next leader repeat a slot whose work did not end, not skip it. A silent old leader may still work on it. */
     public ScheduledJob repeatsInterrupted() {
         repeatInterrupted = true;
+        return this;
+    }
+
+    /**
+     * Sets how long the next run waits for one whose node has stopped reporting it; default 30 s. A node reports its run to the store six
+     * times in this period, however long the run takes. So this is the delay after a crash, and the longest pause, or time without a
+     * connection, that cannot lead to two runs at once. It has no effect with a {@link SlotStore} of your own.
+     *
+     * @param limit at least 1 ms
+     */
+    public ScheduledJob silenceLimit(Duration limit) {
+        runLock.setLimit(limit);
         return this;
     }
 
@@ -181,9 +193,13 @@ public final class ScheduledJob {
 
     /** Returns the last slot that a node took, from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
+        return lastSlotAt(clock.now());
+    }
+
+    private Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
         Slot last = slots.read(name).orElse(null);
-        if (last != null && last.time().isAfter(clock.now())) {
-            String row = gaps.rowAt(clock.now());
+        if (last != null && last.time().isAfter(now)) {
+            String row = gaps.rowAt(now);
             last = row == null ? last : slots.read(row).orElse(null);
         }
         return Optional.ofNullable(last).filter(slot -> slot.token() > 0).map(Slot::time);
@@ -200,7 +216,15 @@ public final class ScheduledJob {
     }
 
     /**
-     * Runs the slots that are due and that no node has taken. Does nothing if this node does not lead, or while another thread
+     * Returns how many slots no node has taken ten seconds after their time, while no run is in progress: the leader may lack this job.
+     * Counted by {@link #runDue} on nodes that do not lead, from the creation of this job; 0 on the leader. Does not block.
+     */
+    public int overdueSlots() {
+        return overdue.count();
+    }
+
+    /**
+     * Runs the slots that are due and that no node has taken. Runs nothing if this node does not lead, or while another thread
      * runs them. Returns when their work has ended. Throws no exception, since that would end a periodic task of an executor. A new
      * job has no slots before its creation.
      *
@@ -215,41 +239,73 @@ public final class ScheduledJob {
             // slots that become due meanwhile are left to the next call: a job that is due each millisecond would never
             // end
             Instant now = clock.now(election);
+            runs.clearFailure();
             while (runNext(election, now)) {
                 ran++;
             }
-            if (refusals == 0) {
+            finish();
+            if (runs.failure() != null) {
+                noteTrouble("its transaction failed, and is tried again: " + runs.failure());
+            } else if (refusals == 0) {
                 trouble = null;
             }
         } catch (Throwable e) {
             // also errors, such as a full heap
             noteTrouble(e);
         } finally {
+            runLock.stopHeartbeats();
             running.unlock();
         }
         return ran;
     }
 
+    /** Tells the store what this node still owes it, also after the leadership has ended, and lets the next run begin. */
+    private void finish() throws IOException, SQLException {
+        // a pool or a file would refuse an interrupted thread
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            runs.settle();
+            runLock.release();
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
     /** Keeps the reason why no slot runs, and logs it if it is a new one: the next call is only a second away. */
     private void noteTrouble(Throwable failure) {
         try {
-            String now = "its slots cannot be read or written now: " + failure;
-            if (!now.equals(trouble)) {
-                LOG.warn("{}: {}", name, now);
+            noteTrouble("its slots cannot be read or written now: " + failure);
+            if (Borrowed.isCallersTransaction(failure)) {
+                tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
             }
-            trouble = now;
         } catch (OutOfMemoryError e) {
             trouble = "the heap is full";
         }
+        runLock.storeFailed();
+    }
+
+    private void noteTrouble(String now) {
+        if (!now.equals(trouble)) {
+            LOG.warn("{}: {}", name, now);
+        }
+        trouble = now;
     }
 
     /** Runs one slot, or returns false if there is none for this node now. */
     private boolean runNext(LeaderElection election, Instant now) throws IOException, SQLException {
-        Lead lead = condition.getAsBoolean() ? election.lead().orElse(null) : null;
+        boolean mayRun = condition.getAsBoolean();
+        Lead lead = mayRun ? election.lead().orElse(null) : null;
         if (lead == null) {
             refusals = 0;
+            if (mayRun) {
+                overdue.check(now);
+            }
             return false;
-        } else if (pause != null && pause.contains(lead, now)) {
+        }
+        overdue.reset();
+        if (pause != null && pause.contains(lead, now)) {
             return false;
         }
         String row = name;
@@ -262,7 +318,7 @@ public final class ScheduledJob {
         if (last == null) {
             return false;
         } else if (!last.done()) {
-            return takeAndRun(row, last, new Slot(last.time(), lead.token(), false));
+            return runs.takeAndRun(row, last, new Slot(last.time(), lead.token(), false));
         }
         Instant from = latest(last.time(), scheduleSince(lead, now));
         List<Instant> due = DueSlots.newest(schedule, from, now, maxCatchUp);
@@ -270,18 +326,31 @@ public final class ScheduledJob {
             pause = new Pause(lead.token(), now, schedule.next(from));
             return false;
         }
-        int missed = DueSlots.countMissed(schedule, from, due.get(0));
-        if (missed > 0) {
+        if (!runLock.isHeld()) {
+            // the earlier run may have changed the row before it ended
+            return runLock.acquire() && runNext(election, now);
+        }
+        if (DueSlots.countMissed(schedule, from, due.get(0)) > 0) {
             if (!gaps.add(last, due.get(0), lead.token())) {
                 return false;
             }
+            tellOfMissed(from, due.get(0));
+        }
+        return runs.takeAndRun(row, last, new Slot(due.get(0), lead.token(), false));
+    }
+
+    /** Tells of each slot once, although the attempt to take the next one may fail and be repeated. */
+    private void tellOfMissed(Instant from, Instant next) {
+        boolean isRepeated = missedBefore.isAfter(from) && !missedBefore.isAfter(next);
+        int missed = DueSlots.countMissed(schedule, isRepeated ? missedBefore.minusMillis(1) : from, next);
+        missedBefore = next;
+        if (missed > 0) {
             tell(it -> it.missed(name, missed));
         }
-        return takeAndRun(row, last, new Slot(due.get(0), lead.token(), false));
     }
 
     /**
-     * Returns the last slot in a row of the store: one that is done, or one to repeat. Returns null if this node may not go on.
+     * Returns the last slot in a row of the store: one that is done, or one to take again. Returns null if this node may not go on.
      * Closes a slot whose work was interrupted.
      */
     private @Nullable Slot lastSlot(String row, LeaderElection election, Lead lead, Instant now)
@@ -299,8 +368,14 @@ public final class ScheduledJob {
             } else if (last.done()) {
                 refusals = 0;
                 return last;
-            } else if (last.equals(finishedSlot)) {
-                slots.replace(row, last, new Slot(last.time(), lead.token(), true));
+            } else if (runs.hasFinished(row, last)) {
+                runs.settle();
+            } else if (!runLock.isHeld()) {
+                if (!runLock.acquire()) {
+                    return null;
+                }
+            } else if (runs.hasNotBegun(row, last)) {
+                return last;
             } else {
                 LOG.warn(
                         "{}: the slot {} was taken under token {} and its work did not end; it is {}",
@@ -357,70 +432,6 @@ public final class ScheduledJob {
                     trouble,
                     last.token() + 1);
         }
-    }
-
-    /** Takes a slot and does its work. Returns false if another node was faster, or the work was interrupted. */
-    private boolean takeAndRun(String row, Slot last, Slot next) throws IOException, SQLException {
-        return transactionWork == null
-                ? slots.replace(row, last, next) && run(row, next)
-                : runInTransaction(row, last, next);
-    }
-
-    private boolean run(String row, Slot slot) throws IOException, SQLException {
-        long start = NanoClock.nanos();
-        Throwable failure = null;
-        try {
-            work.run(slot.time(), slot.token());
-        } catch (InterruptedException e) {
-            // the slot of interrupted work stays open, and the next leader logs that
-            Thread.currentThread().interrupt();
-            return false;
-        } catch (Throwable e) {
-            failure = e;
-            LOG.error("{}: the slot {} failed", name, slot.time(), e);
-        }
-        tellOfRun(slot, start, failure);
-        finishedSlot = slot;
-        if (!slots.replace(row, slot, new Slot(slot.time(), slot.token(), true))) {
-            LOG.warn("{}: the work of the slot {} ended after a newer leader had taken over", name, slot.time());
-        }
-        return true;
-    }
-
-    private boolean runInTransaction(String row, Slot last, Slot next) throws SQLException {
-        long start = NanoClock.nanos();
-        JdbcSlots store = (JdbcSlots) slots;
-        Connection connection = store.database().getConnection();
-        boolean done = false;
-        try (connection) {
-            connection.setAutoCommit(false);
-            try {
-                if (store.replace(connection, row, last, new Slot(next.time(), next.token(), true))) {
-                    transactionWork.run(next.time(), connection);
-                    connection.commit();
-                    done = true;
-                    tellOfRun(next, start, null);
-                }
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            } catch (SQLException e) {
-                throw e;
-            } catch (Exception e) {
-                LOG.error("{}: the slot {} failed, and is tried again", name, next.time(), e);
-                tellOfRun(next, start, e);
-            } finally {
-                if (!done) {
-                    connection.rollback();
-                }
-                connection.setAutoCommit(true);
-            }
-        }
-        return done;
-    }
-
-    private void tellOfRun(Slot slot, long startNanos, @Nullable Throwable failure) {
-        Duration time = Duration.ofNanos(NanoClock.nanos() - startNanos);
-        tell(it -> it.ran(name, slot.time(), time, failure));
     }
 
     private void tell(Consumer<JobListener> result) {

@@ -43,6 +43,11 @@ public final class NodeStorage implements AutoCloseable {
         return new NodeStorage(directory, directory.identity());
     }
 
+    /** Creates the storage of a process without a disk that has chosen its random number. */
+    public static NodeStorage inMemory(long identity) {
+        return new NodeStorage(null, identity);
+    }
+
     /** Returns the random number of the data directory; without one, a random number of this process. */
     public long identity() {
         return identity;

@@ -83,7 +83,9 @@ final class Acceptor {
     void pause() {
         paused = true;
         retry.stop();
-        key.interestOps(0);
+        if (key != null) {
+            key.interestOps(0);
+        }
     }
 
     void close() {
@@ -93,7 +95,9 @@ final class Acceptor {
     }
 
     private void listen() {
-        key.interestOps(SelectionKey.OP_ACCEPT);
+        if (key != null) {
+            key.interestOps(SelectionKey.OP_ACCEPT);
+        }
     }
 
     private void accept() {

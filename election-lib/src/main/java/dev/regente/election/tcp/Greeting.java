@@ -114,6 +114,9 @@ final class Greeting {
             names.remove(VOTERS);
             names.remove(MEMBERS);
         }
+        if (config.facts().containsKey("register")) {
+            names.remove("lease"); // the row of the election has that of its holder
+        }
         List<String> found = new ArrayList<>();
         for (String name : names) {
             String ours = config.facts().getOrDefault(name, "not set");

@@ -147,6 +147,15 @@ public final class Mesh {
         }
     }
 
+    /** Takes the place of {@link #open} for a node that accepts no connections. */
+    public void openWithoutPort() throws MeshException {
+        try {
+            keyring.load();
+        } catch (CredentialException e) {
+            throw new MeshException(e.getMessage(), e);
+        }
+    }
+
     /**
      * Checks what {@link #open} needs: the keys or certificates, the addresses and the port, which is free again on return.
      *

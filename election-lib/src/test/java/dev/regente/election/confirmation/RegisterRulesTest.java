@@ -29,6 +29,8 @@ import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * The rules of {@code docs/protocol/register.md} on the kernel of node 3. The lease is 500 ms, and the leader's own part of it 489 ms.
@@ -207,6 +209,22 @@ class RegisterRulesTest {
         assertThat(sent()).containsExactly(change(2, held(1, 5, 7), null));
         answer(held(1, 5, 8)); // the leader had renewed it before it died, and told nobody
         assertThat(effects.timers()).containsEntry("REGISTER-TAKE", 500L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30000, 30000", "200, 200", "0, 500"})
+    void waitIsTheLeaseOfTheHolderIfTheRowTellsIt(long holdersMillis, long waitMillis) {
+        clear();
+        Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
+        kernel = new RegisterKernel(
+                ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
+                NodeId.of(REGISTER),
+                BullyNominator::new,
+                row -> holdersMillis * 1_000_000);
+        kernel.on(new Event.Started<>(Restored.NOTHING, 3), effects);
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        assertThat(effects.timers()).containsEntry("REGISTER-TAKE", waitMillis);
     }
 
     @Test

@@ -24,13 +24,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the guard must pass on every database. */
-abstract class AbstractJdbcGuard {
+public abstract class AbstractJdbcGuard {
     private static final AtomicLong RESOURCES = new AtomicLong();
 
     final String resource = "orders " + RESOURCES.incrementAndGet();
     final JdbcGuard guard = JdbcGuard.of(resource);
 
-    abstract DataSource database();
+    protected abstract DataSource database();
 
     @BeforeEach
     void prepare() throws SQLException {
@@ -40,7 +40,7 @@ abstract class AbstractJdbcGuard {
     }
 
     /** The SQL type of a column that numbers rows in the order of their insertion. */
-    abstract String identity();
+    protected abstract String identity();
 
     @Test
     void staleTokenIsRejectedInTransaction() throws SQLException {

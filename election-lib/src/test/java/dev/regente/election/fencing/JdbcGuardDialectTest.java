@@ -74,7 +74,7 @@ class JdbcGuardDialectTest {
         }
 
         @Override
-        DataSource database() {
+        protected DataSource database() {
             return newProxy(DataSource.class, (source, asked, none) -> {
                 Connection real = h2.getConnection();
                 return newProxy(Connection.class, (proxy, method, arguments) -> switch (method.getName()) {
@@ -90,7 +90,7 @@ class JdbcGuardDialectTest {
         }
 
         @Override
-        String identity() {
+        protected String identity() {
             return "INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY";
         }
 

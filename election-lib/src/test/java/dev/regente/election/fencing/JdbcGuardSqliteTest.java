@@ -12,7 +12,7 @@ class JdbcGuardSqliteTest extends AbstractJdbcGuard {
     Path directory;
 
     @Override
-    DataSource database() {
+    protected DataSource database() {
         SQLiteConfig config = new SQLiteConfig();
         config.setBusyTimeout(30_000);
         config.setJournalMode(SQLiteConfig.JournalMode.WAL);
@@ -23,7 +23,7 @@ class JdbcGuardSqliteTest extends AbstractJdbcGuard {
     }
 
     @Override
-    String identity() {
+    protected String identity() {
         return "INTEGER PRIMARY KEY AUTOINCREMENT";
     }
 }

@@ -115,8 +115,14 @@ final class JobCluster {
         /** The errors of the next writes of the last slot; null for success. */
         List<IOException> writeErrors = new ArrayList<>();
 
+        /** So many of the next writes of the last slot are carried out, and then throw. */
+        int answersToLose;
+
+        int reads;
+
         @Override
         public Optional<Slot> read(String job) {
+            reads++;
             return Optional.ofNullable(rows.get(job));
         }
 
@@ -129,6 +135,10 @@ final class JobCluster {
             boolean same = Objects.equals(rows.get(job), expected);
             if (same) {
                 rows.put(job, slot);
+            }
+            if (job.equals("job") && answersToLose > 0) {
+                answersToLose--;
+                throw new IOException("the connection broke");
             }
             return same;
         }

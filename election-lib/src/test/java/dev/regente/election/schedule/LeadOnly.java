@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** An election on which only {@code lead}, {@code isLeader} and {@code clockOffset} may be called. */
-record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clockOffset) implements LeaderElection {
-    LeadOnly(Supplier<Optional<Lead>> answer) {
+public record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clockOffset) implements LeaderElection {
+    public LeadOnly(Supplier<Optional<Lead>> answer) {
         this(answer, Optional.empty());
     }
 

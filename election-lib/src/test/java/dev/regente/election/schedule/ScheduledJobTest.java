@@ -124,6 +124,70 @@ class ScheduledJobTest {
         assertThat(nodes.ran).containsExactly("n1 10", "n1 20");
     }
 
+    @Test
+    void slotWhoseAnswerWasLostRunsAfterNewWriteUnderValidLead() {
+        nodes.lead(1, 1);
+        nodes.at(9).poll(1);
+        nodes.store.answersToLose = 2;
+        nodes.at(10).poll(1, 1);
+        assertThat(nodes.ran).isEmpty();
+        nodes.at(25).poll(1);
+        assertThat(nodes.ran).containsExactly("n1 10", "n1 20");
+    }
+
+    @Test
+    void slotWhoseAnswerWasLostIsGivenBackByFormerLeader() {
+        nodes.lead(1, 1);
+        nodes.at(9).poll(1);
+        nodes.store.answersToLose = 1;
+        nodes.at(10).poll(1);
+        nodes.lead(2, 2);
+        nodes.at(11).poll(1, 2);
+        assertThat(nodes.ran).containsExactly("n2 10");
+    }
+
+    @Test
+    void storeOfTheApplicationGetsNoRowForRuns() {
+        nodes.lead(1, 1);
+        nodes.at(10).poll(1);
+        assertThat(nodes.store.rows).containsOnlyKeys("job", "job/schedule");
+    }
+
+    /** Node 2 has the job, and a node without it leads. */
+    @Test
+    void followerCountsSlotsThatNobodyRuns() {
+        List<Integer> heard = new ArrayList<>();
+        ScheduledJob job = nodes.jobs.get(2).listener(new JobListener() {
+            @Override
+            public void overdue(String name, int count) {
+                heard.add(count);
+            }
+        });
+        nodes.at(19).poll(2);
+        assertThat(job.overdueSlots()).isZero();
+        nodes.at(25).poll(2);
+        nodes.at(45).poll(2);
+        assertThat(job.overdueSlots()).isEqualTo(3);
+        assertThat(job.whyNotRunning()).isEmpty();
+        nodes.lead(1, 1);
+        nodes.at(50).poll(1, 2);
+        assertThat(heard).containsExactly(1, 3, 0);
+    }
+
+    @Test
+    void followerOfWorkingLeaderSeesNothingOverdueAndReadsSeldom() {
+        nodes.lead(1, 1);
+        int reads = 0;
+        for (int second = 0; second < 100; second++) {
+            nodes.at(second).poll(1);
+            int before = nodes.store.reads;
+            nodes.poll(2);
+            reads += nodes.store.reads - before;
+            assertThat(nodes.jobs.get(2).overdueSlots()).isZero();
+        }
+        assertThat(reads).isBetween(1, 10);
+    }
+
     /** Fails one write after this number of successful ones. */
     private static List<IOException> after(int writes, IOException error) {
         List<IOException> results = new ArrayList<>();

@@ -1,0 +1,168 @@
+package dev.regente.election.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A connection of the application's {@code DataSource}. It goes back with the settings that it came with, or is discarded. Used by one
+ * thread.
+ */
+public final class Borrowed implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(Borrowed.class);
+    /** Longer than the limit of a statement, so that the server has cancelled it before the socket is given up. */
+    private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
+
+    private static final int MAX_CAUSES = 20;
+
+    private final Connection connection;
+    /** The settings to restore; null if they are unchanged. */
+    private @Nullable Boolean autoCommit;
+
+    private @Nullable Integer socketMillis;
+    private boolean isInTransaction;
+    private boolean hasMetReadOnly;
+
+    /** Work with a connection. */
+    @FunctionalInterface
+    public interface Work<T extends @Nullable Object> {
+        /** Does the work. */
+        T run(Connection connection) throws SQLException;
+    }
+
+    Borrowed(DataSource database) throws SQLException {
+        connection = database.getConnection();
+    }
+
+    /**
+     * Does work whose statements commit by themselves.
+     *
+     * @throws SQLException also if the connection belongs to a transaction of the caller
+     */
+    public static <T extends @Nullable Object> T call(DataSource database, Work<T> work) throws SQLException {
+        try (Borrowed borrowed = new Borrowed(database)) {
+            borrowed.refuseCallersTransaction();
+            return borrowed.run(work);
+        }
+    }
+
+    /** Does the same as {@link #call} on a thread of the library, which has no caller with a transaction. */
+    public static <T extends @Nullable Object> T callOnOwnThread(DataSource database, Work<T> work)
+            throws SQLException {
+        try (Borrowed borrowed = new Borrowed(database)) {
+            return borrowed.run(work);
+        }
+    }
+
+    /** Whether this is the refusal of a connection that belongs to a transaction of the caller. */
+    public static boolean isCallersTransaction(Throwable failure) {
+        return failure instanceof SQLException e && Dialect.ACTIVE_TRANSACTION.equals(e.getSQLState());
+    }
+
+    private <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
+        try {
+            int before = connection.getNetworkTimeout();
+            socketMillis = before;
+            connection.setNetworkTimeout(Runnable::run, SOCKET_MILLIS);
+        } catch (SQLFeatureNotSupportedException e) {
+            socketMillis = null;
+        }
+        try {
+            setAutoCommit(true);
+            return work.run(connection);
+        } catch (SQLException e) {
+            failed(e);
+            throw e;
+        }
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** A transaction-aware {@code DataSource} hands out the connection of the running transaction, which a commit here would end. */
+    void refuseCallersTransaction() throws SQLException {
+        if (!connection.getAutoCommit() && Dialect.of(connection).hasOpenWork(connection)) {
+            throw new SQLException(
+                    "the DataSource returned a connection in the middle of a transaction, which this call would commit."
+                            + " Nothing was done: call it outside the transaction, give it a DataSource that is not"
+                            + " transaction-aware, or use JdbcGuard.admit inside your transaction",
+                    Dialect.ACTIVE_TRANSACTION);
+        }
+    }
+
+    /** Begins a transaction, which {@link #close} rolls back unless it is committed. */
+    void begin() throws SQLException {
+        setAutoCommit(false);
+        // also if it was off already: the work may switch it on
+        autoCommit = autoCommit != null;
+        isInTransaction = true;
+    }
+
+    void commit() throws SQLException {
+        connection.commit();
+        isInTransaction = false;
+    }
+
+    private void setAutoCommit(boolean wanted) throws SQLException {
+        if (connection.getAutoCommit() != wanted) {
+            autoCommit = !wanted;
+            connection.setAutoCommit(wanted);
+        }
+    }
+
+    /** Notes a failure of work with this connection. */
+    void failed(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            hasMetReadOnly |= cause instanceof SQLException e && Dialect.isReadOnly(e);
+            cause = cause.getCause();
+        }
+    }
+
+    /** Returns the connection. Errors are only logged: they must neither hide an earlier one nor make committed work look undone. */
+    @Override
+    public void close() {
+        try (connection) {
+            if (!restore()) {
+                discard();
+            }
+        } catch (SQLException | RuntimeException e) {
+            LOG.debug("a connection broke after its work", e);
+        }
+    }
+
+    /** Returns false if the connection must not be used again. */
+    private boolean restore() {
+        try {
+            if (isInTransaction && !connection.getAutoCommit()) {
+                connection.rollback();
+            }
+            if (autoCommit != null) {
+                connection.setAutoCommit(autoCommit);
+            }
+            if (socketMillis != null) {
+                connection.setNetworkTimeout(Runnable::run, socketMillis);
+            }
+            // After a failover the open connections lead to the demoted server, and new ones to the new primary. But a
+            // caller's read-only transaction keeps its connection.
+            return !hasMetReadOnly || (!connection.getAutoCommit() && connection.isReadOnly());
+        } catch (SQLException e) {
+            LOG.debug("the settings of a connection cannot be restored", e);
+            return false;
+        }
+    }
+
+    private void discard() throws SQLException {
+        try {
+            connection.abort(Runnable::run);
+        } finally {
+            // fails, and so shows a pool that the connection is dead
+            connection.createStatement().close();
+        }
+    }
+}

@@ -1,0 +1,124 @@
+package dev.regente.election.jdbc;
+
+import java.sql.Connection;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What differs between databases. */
+public enum Dialect {
+    POSTGRESQL,
+    /** MySQL and MariaDB. */
+    MYSQL,
+    H2,
+    SQLITE,
+    ORACLE,
+    OTHER;
+
+    /** The SQL state of "a transaction is active". */
+    static final String ACTIVE_TRANSACTION = "25001";
+
+    /** PostgreSQL; the X/Open state; H2 with a similar name, with an empty database, without the schema; Db2; Derby. */
+    private static final Set<String> NO_TABLE = Set.of("42P01", "42S02", "42S03", "42S04", "90079", "42704", "42X05");
+
+    private static final int ORACLE_NO_TABLE = 942;
+    private static final int SQL_SERVER_NO_TABLE = 208;
+    /** The server runs with {@code --read-only}, or in read-only mode. */
+    private static final Set<Integer> MYSQL_READ_ONLY = Set.of(1290, 1836);
+
+    /** Returns the dialect of a connection. Sends nothing to the database. */
+    public static Dialect of(Connection connection) throws SQLException {
+        return switch (String.valueOf(connection.getMetaData().getDatabaseProductName())) {
+            case "PostgreSQL" -> POSTGRESQL;
+            case "MySQL", "MariaDB" -> MYSQL;
+            case "H2" -> H2;
+            case "SQLite" -> SQLITE;
+            case "Oracle" -> ORACLE;
+            default -> OTHER;
+        };
+    }
+
+    /** Returns a name as an identifier with exactly this spelling. */
+    String quote(String name) {
+        String mark = this == MYSQL ? "`" : "\"";
+        return mark + name.replace(mark, mark + mark) + mark;
+    }
+
+    /** Returns the schemas in which this connection looks for an unqualified name. It creates tables in the first. */
+    List<String> searchPath(Connection connection) throws SQLException {
+        if (this == POSTGRESQL) {
+            return Sql.query(connection, "SELECT unnest(current_schemas(false))", row -> row.getString(1));
+        }
+        String schema = connection.getSchema();
+        // MySQL's drivers call it a catalog
+        String name = schema == null && this == MYSQL ? connection.getCatalog() : schema;
+        return name == null || name.isEmpty() ? List.of() : List.of(name);
+    }
+
+    /** Returns the schemas that have a table of this name, as far as the database tells. */
+    List<String> schemasWith(Connection connection, String table) {
+        String sql = this == POSTGRESQL
+                ? "SELECT schemaname FROM pg_catalog.pg_tables WHERE tablename = LOWER(?)"
+                : "SELECT table_schema FROM information_schema.tables WHERE LOWER(table_name) = LOWER(?)";
+        try {
+            return Sql.query(connection, sql, row -> row.getString(1), table);
+        } catch (SQLException e) {
+            return List.of(); // this database has no such catalog
+        }
+    }
+
+    /**
+     * Whether a connection without auto-commit is in a transaction whose work a commit would make durable. False if this database
+     * cannot tell. Leaves the transaction as it is.
+     */
+    boolean hasOpenWork(Connection connection) throws SQLException {
+        if (this != MYSQL) {
+            return (this == POSTGRESQL || this == H2) && transactionId(connection) != null;
+        }
+        String level =
+                switch (connection.getTransactionIsolation()) {
+                    case Connection.TRANSACTION_READ_UNCOMMITTED -> "READ UNCOMMITTED";
+                    case Connection.TRANSACTION_READ_COMMITTED -> "READ COMMITTED";
+                    case Connection.TRANSACTION_SERIALIZABLE -> "SERIALIZABLE";
+                    default -> "REPEATABLE READ";
+                };
+        // changes nothing, and is refused inside a transaction
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET TRANSACTION ISOLATION LEVEL " + level);
+            return false;
+        } catch (SQLException e) {
+            if (ACTIVE_TRANSACTION.equals(e.getSQLState())) {
+                return true;
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the id of the transaction on PostgreSQL or H2; null if it has neither written nor locked a row. */
+    @Nullable
+    String transactionId(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery(
+                        this == POSTGRESQL ? "SELECT txid_current_if_assigned()" : "SELECT TRANSACTION_ID()")) {
+            return row.next() ? row.getString(1) : null;
+        }
+    }
+
+    /** Whether a statement failed because its table does not exist. */
+    static boolean isMissingTable(SQLException e) {
+        String state = String.valueOf(e.getSQLState());
+        return NO_TABLE.contains(state)
+                || (state.equals("42000") && e.getErrorCode() == ORACLE_NO_TABLE)
+                || (state.startsWith("S000") && e.getErrorCode() == SQL_SERVER_NO_TABLE)
+                || (e.getSQLState() == null && String.valueOf(e.getMessage()).contains("no such table"));
+    }
+
+    /** Whether a statement failed because the server or the session takes no writes. */
+    static boolean isReadOnly(SQLException e) {
+        return "25006".equals(e.getSQLState())
+                || ("HY000".equals(e.getSQLState()) && MYSQL_READ_ONLY.contains(e.getErrorCode()));
+    }
+}

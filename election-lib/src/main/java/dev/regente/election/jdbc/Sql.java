@@ -1,0 +1,146 @@
+package dev.regente.election.jdbc;
+
+import dev.regente.election.loop.NanoClock;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.SQLTimeoutException;
+import java.sql.SQLWarning;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the library's own statements, each with a time limit after which the server cancels it. A limit on the socket alone would leave
+ * the session waiting on the server.
+ *
+ * <p>A cancelled commit that waited for a synchronous standby <em>succeeds</em>, without being replicated. So a write counts as
+ * acknowledged only if it ended before its limit and without PostgreSQL's warning.
+ */
+public final class Sql {
+    /** The time limit of a statement. */
+    static final int LIMIT_SECONDS = 4;
+
+    /** The SQL state of PostgreSQL's "canceling wait for synchronous replication". */
+    private static final String WARNING = "01000";
+
+    private Sql() {}
+
+    /** Reads the present row of a result. */
+    @FunctionalInterface
+    public interface Row<T> {
+        /** Returns its value. */
+        T read(ResultSet row) throws SQLException;
+    }
+
+    @FunctionalInterface
+    private interface Execution<T> {
+        T run(PreparedStatement statement) throws SQLException;
+    }
+
+    /** Returns the rows of a query. */
+    static <T> List<T> query(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
+            throws SQLException {
+        return limited(connection, sql, values, statement -> rows(statement, reader));
+    }
+
+    /**
+     * Returns the rows of a query whose commit must be acknowledged like that of a write.
+     *
+     * @throws SQLException as {@link #update}
+     */
+    static <T> List<T> lockingQuery(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
+            throws SQLException {
+        return acknowledged(connection, sql, values, statement -> rows(statement, reader));
+    }
+
+    /**
+     * Returns the number of rows that a write has changed.
+     *
+     * @throws SQLException if the write is not acknowledged; it may have been committed all the same
+     */
+    static int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+        return acknowledged(connection, sql, values, PreparedStatement::executeUpdate);
+    }
+
+    private static <T> List<T> rows(PreparedStatement statement, Row<T> reader) throws SQLException {
+        List<T> all = new ArrayList<>();
+        try (ResultSet row = statement.executeQuery()) {
+            while (row.next()) {
+                all.add(reader.read(row));
+            }
+        }
+        return all;
+    }
+
+    private static <T> T acknowledged(
+            Connection connection, String sql, @Nullable Object[] values, Execution<T> execution) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        return limited(connection, sql, values, statement -> {
+            long began = NanoClock.nanos();
+            T result = execution.run(statement);
+            // the warning alone is not enough: client_min_messages can hide it
+            if (dialect != Dialect.SQLITE && NanoClock.nanos() - began >= TimeUnit.SECONDS.toNanos(LIMIT_SECONDS)) {
+                throw new SQLTimeoutException("a write took more than " + LIMIT_SECONDS
+                        + " s and may not be replicated: does the database wait for a synchronous standby?");
+            }
+            SQLWarning warning = dialect == Dialect.POSTGRESQL ? statement.getWarnings() : null;
+            for (; warning != null; warning = warning.getNextWarning()) {
+                if (WARNING.equals(warning.getSQLState())) {
+                    throw new SQLException("a write may not be replicated: " + warning.getMessage(), warning);
+                }
+            }
+            return result;
+        });
+    }
+
+    private static <T> T limited(Connection connection, String sql, @Nullable Object[] values, Execution<T> execution)
+            throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            bind(statement, values);
+            // H2 keeps the limit in the session
+            int before = dialect == Dialect.H2 ? statement.getQueryTimeout() : 0;
+            // SQLite has no server, and its driver would replace the application's busy_timeout
+            if (dialect != Dialect.SQLITE) {
+                limit(statement, LIMIT_SECONDS);
+            }
+            try {
+                return execution.run(statement);
+            } finally {
+                if (dialect == Dialect.H2 && !connection.isClosed()) {
+                    limit(statement, before);
+                }
+            }
+        }
+    }
+
+    private static void limit(PreparedStatement statement, int seconds) throws SQLException {
+        try {
+            statement.setQueryTimeout(seconds);
+        } catch (SQLFeatureNotSupportedException e) {
+            // the limit of the socket remains
+        }
+    }
+
+    /** Sets the parameters of a statement: numbers, texts, and null for no text. */
+    public static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+        for (int i = 0; i < values.length; i++) {
+            if (values[i] instanceof Long number) {
+                statement.setLong(i + 1, number);
+            } else if (values[i] instanceof Integer number) {
+                statement.setInt(i + 1, number);
+            } else {
+                statement.setString(i + 1, (String) values[i]);
+            }
+        }
+    }
+
+    /** Returns what happened. Drivers add the statement or a position in further lines. */
+    static String firstLine(SQLException e) {
+        return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+    }
+}

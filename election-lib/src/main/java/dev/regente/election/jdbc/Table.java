@@ -1,0 +1,68 @@
+package dev.regente.election.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A table of the library that was found. Its statements have the limits of {@link Sql}, and {@code %s} in them stands for the name.
+ *
+ * @param name with its schema, if the database has schemas
+ */
+public record Table(String name) {
+    /** Returns the rows of a query. */
+    public <T> List<T> query(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
+            throws SQLException {
+        try {
+            return Sql.query(connection, named(sql), reader, values);
+        } catch (SQLException e) {
+            throw explain(e);
+        }
+    }
+
+    /**
+     * Returns the rows of a query once they are as durable as an acknowledged write. On PostgreSQL, a commit whose wait for the standby
+     * was cancelled is visible without being replicated; the commit of a later lock waits for it again.
+     */
+    public <T> List<T> queryReplicated(Connection connection, String sql, Sql.Row<T> reader, @Nullable Object... values)
+            throws SQLException {
+        if (Dialect.of(connection) != Dialect.POSTGRESQL) {
+            return query(connection, sql, reader, values);
+        }
+        try {
+            return Sql.lockingQuery(connection, named(sql) + " FOR UPDATE", reader, values);
+        } catch (SQLException e) {
+            throw explain(e);
+        }
+    }
+
+    /**
+     * Returns the number of rows that a write has changed.
+     *
+     * @throws SQLException if the write is not acknowledged; it may have been committed all the same
+     */
+    public int update(Connection connection, String sql, @Nullable Object... values) throws SQLException {
+        try {
+            return Sql.update(connection, named(sql), values);
+        } catch (SQLException e) {
+            throw explain(e);
+        }
+    }
+
+    private String named(String sql) {
+        return sql.replace("%s", name);
+    }
+
+    /** Returns the error of a statement on this table, with an explanation if the table is gone. */
+    public SQLException explain(SQLException e) {
+        return !Dialect.isMissingTable(e)
+                ? e
+                : new SQLException(
+                        "the table " + name + " has vanished. It is not created again, because tokens and slots would"
+                                + " begin anew: restore it, or stop all instances and start them again",
+                        e.getSQLState(),
+                        e.getErrorCode(),
+                        e);
+    }
+}

@@ -1,0 +1,55 @@
+package dev.regente.election.jdbc;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that say where tables are looked for, and whether they may be created.
+ *
+ * @param schema the schema that the application has set; null for that of the connection
+ * @param alternatives schemas whose table is used if that of the connection has none
+ * @param creates whether a missing table is created
+ */
+public record TablePlace(@Nullable String schema, List<String> alternatives, boolean creates) {
+    /** In the schema of the connection, and created if missing. */
+    public static final TablePlace DEFAULT = new TablePlace(null, List.of(), true);
+
+    private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]{0,62}";
+
+    /** Returns the name of a table, which becomes part of statements, or refuses it. */
+    public static String checkName(String table) {
+        if (!table.matches(IDENTIFIER + "(\\." + IDENTIFIER + ")?")) {
+            throw new IllegalArgumentException(
+                    "'" + table + "' is not the name of a table: letters, digits and _, with a"
+                            + " schema before a dot if need be");
+        }
+        return table;
+    }
+
+    /** Returns a copy with this schema. */
+    public TablePlace inSchema(String name) {
+        if (!name.matches(IDENTIFIER)) {
+            throw new IllegalArgumentException("'" + name + "' is not the name of a schema: letters, digits and _."
+                    + " For another name, make it the schema of the pool's connections");
+        }
+        return new TablePlace(name, alternatives, creates);
+    }
+
+    /** Returns a copy with one more alternative. */
+    public TablePlace orInSchema(String name) {
+        List<String> all = new ArrayList<>(alternatives);
+        all.add(name);
+        return new TablePlace(schema, List.copyOf(all), creates);
+    }
+
+    /** Returns a copy that creates no table. */
+    public TablePlace neverCreating() {
+        return new TablePlace(schema, alternatives, false);
+    }
+
+    /** Returns the name of a table with the schema that is set, unless it has its own. */
+    public String qualify(String table) {
+        return schema == null || table.contains(".") ? table : schema + "." + table;
+    }
+}

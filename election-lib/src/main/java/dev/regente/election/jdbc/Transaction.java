@@ -1,0 +1,109 @@
+package dev.regente.election.jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the application's work in a transaction that begins with a statement of the library, and commits only if it is still that
+ * transaction. JDBC does not tell: after a caught error PostgreSQL's {@code commit()} rolls back and returns normally, and after a
+ * deadlock or DDL, MySQL goes on in a new transaction.
+ */
+public final class Transaction {
+    private static final String SAVEPOINT = "SAVEPOINT regente_transaction";
+    /** The SQL state "invalid transaction state". Not one that asks for a retry, since a part may be committed. */
+    private static final String ENDED = "25000";
+
+    private Transaction() {}
+
+    /** The application's work. */
+    @FunctionalInterface
+    public interface Work<T extends @Nullable Object, X extends Exception> {
+        /** Does the work. */
+        T run(Connection connection) throws SQLException, X;
+    }
+
+    /** The library's part of a transaction. */
+    public interface Claim {
+        /** Writes or locks a row, or throws so that the work does not begin. */
+        void make(Connection connection) throws SQLException;
+
+        /** Whether the claim is still in force. Asked before the commit, on databases that cannot identify a transaction. */
+        boolean holds(Connection connection) throws SQLException;
+    }
+
+    /**
+     * Makes the claim, does the work and commits; rolls back if any of them throws.
+     *
+     * @throws SQLException also if the connection belongs to a transaction of the caller, or the transaction ended during the work
+     */
+    public static <T extends @Nullable Object, X extends Exception> T call(
+            DataSource database, Claim claim, Work<T, X> work) throws SQLException, X {
+        try (Borrowed borrowed = new Borrowed(database)) {
+            borrowed.refuseCallersTransaction();
+            try {
+                Connection connection = borrowed.connection();
+                borrowed.begin();
+                claim.make(connection);
+                Borrowed.Work<Boolean> isSame = mark(connection, claim);
+                T result = work.run(connection);
+                check(connection, isSame);
+                borrowed.commit();
+                return result;
+            } catch (Exception e) {
+                borrowed.failed(e);
+                throw e;
+            }
+        }
+    }
+
+    /** Returns a test of whether the connection is still in its present transaction. */
+    private static Borrowed.Work<Boolean> mark(Connection connection, Claim claim) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        switch (dialect) {
+            case POSTGRESQL, H2 -> {
+                String id = dialect.transactionId(connection);
+                return later -> id != null && id.equals(dialect.transactionId(later));
+            }
+            case MYSQL, SQLITE -> {
+                // as SQL, since releaseSavepoint does nothing in some of MySQL's drivers
+                execute(connection, SAVEPOINT);
+                return later -> execute(later, "RELEASE " + SAVEPOINT);
+            }
+            default -> {
+                return claim::holds;
+            }
+        }
+    }
+
+    private static boolean execute(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            return true;
+        }
+    }
+
+    private static void check(Connection connection, Borrowed.Work<Boolean> isSame) throws SQLException {
+        SQLException cause = null;
+        try {
+            if (!connection.getAutoCommit() && isSame.run(connection)) {
+                return;
+            }
+        } catch (SQLException e) {
+            if (String.valueOf(e.getSQLState()).matches("(08|40).*")) {
+                throw e; // the connection broke just now, or the database has rolled back just now
+            }
+            cause = e;
+        }
+        throw new SQLException(
+                "the transaction ended during its work, and is not committed. Either the work caught an error that"
+                        + " aborts it, such as a deadlock or, on PostgreSQL, any error: then nothing was written; let the"
+                        + " error pass, or use a savepoint. Or the work committed, rolled back or ran DDL: then what it"
+                        + " committed stays"
+                        + (cause == null ? "" : " (" + Sql.firstLine(cause) + ")"),
+                ENDED,
+                cause);
+    }
+}

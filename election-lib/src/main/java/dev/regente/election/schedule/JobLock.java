@@ -1,0 +1,97 @@
+package dev.regente.election.schedule;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps runs of periodic work without slots apart, as a {@link ScheduledJob} does for its own: a new leader waits for the run that the old
+ * one has begun.
+ *
+ * <pre>{@code
+ * JobLock lock = JobLock.of("outbox", SlotStore.inDatabase(database));
+ * lock.run(election::isLeader, outbox::send);            // on every node, again and again
+ * }</pre>
+ *
+ * <p>It is no fence: a node that is {@linkplain #silenceLimit silent} for too long counts as dead. Thread-safe.
+ */
+public final class JobLock {
+    private static final Logger LOG = LoggerFactory.getLogger(JobLock.class);
+    private static final long BETWEEN_LOOKS_MILLIS = 500;
+
+    private final String name;
+    private final RunLock row;
+    private final ReentrantLock turn = new ReentrantLock();
+    private final Condition callEnded = turn.newCondition();
+
+    private JobLock(String name, SlotStore slots) {
+        this.name = JobRows.checkName(name);
+        this.row = new RunLock(slots, name);
+    }
+
+    /**
+     * Creates a lock.
+     *
+     * @param name the same on all nodes, and unique in this store; 1 to 100 characters
+     * @param slots with a store of your own, only the runs on one node are kept apart
+     */
+    public static JobLock of(String name, SlotStore slots) {
+        return new JobLock(name, slots);
+    }
+
+    /** Sets the same as {@link ScheduledJob#silenceLimit}. */
+    public JobLock silenceLimit(Duration limit) {
+        row.setLimit(limit);
+        return this;
+    }
+
+    /**
+     * Blocks until no other run is in progress, and does the work on this thread.
+     *
+     * @param mayRun asked while waiting, and just before the work
+     * @return false if the condition was false; the work has not begun
+     * @throws SQLException if the store fails, as {@code IOException}; the work has not begun
+     */
+    public boolean run(BooleanSupplier mayRun, Runnable work) throws IOException, SQLException, InterruptedException {
+        turn.lockInterruptibly();
+        try {
+            while (mayRun.getAsBoolean()) {
+                if (row.isHeld()) {
+                    work.run();
+                    return true;
+                }
+                if (!row.acquire()) {
+                    // lets other threads of this node see that their condition has become false
+                    callEnded.await(BETWEEN_LOOKS_MILLIS, TimeUnit.MILLISECONDS);
+                }
+            }
+            return false;
+        } catch (IOException | SQLException e) {
+            row.storeFailed();
+            throw e;
+        } finally {
+            release();
+            callEnded.signalAll();
+            turn.unlock();
+        }
+    }
+
+    private void release() {
+        try {
+            if (turn.getHoldCount() == 1) {
+                row.release();
+            }
+        } catch (IOException | SQLException | RuntimeException e) {
+            LOG.warn(
+                    "{}: the end of its run cannot be stored now, and the next call tries again: {}",
+                    name,
+                    e.toString());
+        }
+    }
+}

@@ -1,0 +1,282 @@
+package dev.regente.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Elections among instances that share only a database: a part of {@code DatabaseContract}. */
+public abstract class ElectionContract {
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final List<String> callbacks = new CopyOnWriteArrayList<>();
+    private TestDatabase database;
+
+    /** Returns the JDBC URL of the database. */
+    protected abstract String url();
+
+    @BeforeEach
+    void create() throws SQLException {
+        database = new TestDatabase(url());
+        for (String table : List.of("regente_elections", "regente_candidates")) {
+            database.execute("DROP TABLE IF EXISTS " + table);
+        }
+    }
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    private ElectionBuilder builder() {
+        return Election.builder("orders")
+                .register(JdbcRegister.of(database.source()))
+                .bind("127.0.0.1:0");
+    }
+
+    private Election start(ElectionBuilder builder) throws ElectionStartException {
+        Election election = builder.onElected(lead -> callbacks.add("elected " + lead.token()))
+                .onRevoked((lead, reason) -> callbacks.add("revoked " + lead.token()))
+                .build();
+        opened.add(election);
+        return election.start();
+    }
+
+    @Test
+    void instancesNeedOnlyTheDatabase() throws Exception {
+        Election first = start(builder());
+        Await.await(first, Election::isLeader);
+        Election second = start(builder());
+        assertThat(first.config().self()).hasToString("n1");
+        assertThat(second.config().self()).hasToString("n2");
+        Await.await(
+                second,
+                it -> it.leadership().leader().equals(Optional.of(first.config().self())));
+        Await.awaitExplanation(second, "n1=connected");
+        long token = first.lead().orElseThrow().token();
+
+        first.close();
+        Await.await(second, Election::isLeader);
+        assertThat(second.lead().orElseThrow().token()).isGreaterThan(token);
+
+        // the number is free again
+        Election third = start(builder());
+        assertThat(third.config().self()).hasToString("n1");
+        Await.await(third, it -> it.leadership()
+                .leader()
+                .equals(Optional.of(second.config().self())));
+    }
+
+    /** Without connections between the candidates the database alone decides. */
+    @Test
+    void isolatedCandidatesHaveOneLeader() throws Exception {
+        Election first = start(builder().lease(Duration.ofMillis(600)));
+        Await.await(first, Election::isLeader);
+        Election second = start(builder().lease(Duration.ofMillis(600)));
+        Await.awaitExplanation(second, "n1=connected");
+        first.control().isolate(true);
+        second.control().isolate(true);
+        Await.awaitExplanation(second, "only the database shows a failed leader");
+        long token = first.lead().orElseThrow().token();
+        Thread.sleep(2_000);
+        assertThat(first.lead().orElseThrow().token()).isEqualTo(token);
+        assertThat(second.isLeader()).isFalse();
+
+        first.close();
+        Await.await(second, Election::isLeader);
+        assertThat(second.lead().orElseThrow().token()).isGreaterThan(token);
+    }
+
+    /** A database that fails ends the lead in time, and no token comes twice. */
+    @Test
+    void leadEndsWithTheDatabaseAndComesBackWithIt() throws Exception {
+        Election only = start(builder().lease(Duration.ofMillis(600)));
+        Await.await(only, Election::isLeader);
+        long token = only.lead().orElseThrow().token();
+        for (TestDatabase.Trouble trouble : TestDatabase.Trouble.ENDING_LEADS) {
+            database.begin(trouble);
+            Await.await(only, it -> !it.isLeader());
+            database.end();
+            Await.await(only, Election::isLeader);
+            assertThat(only.lead().orElseThrow().token()).as(trouble.toString()).isGreaterThan(token);
+            token = only.lead().orElseThrow().token();
+        }
+        assertThat(callbacks).doesNotHaveDuplicates();
+    }
+
+    /** A change is made, and the connection breaks before its answer: the next read shows that it was made. */
+    @Test
+    void lostAnswersEndNoLead() throws Exception {
+        Election only = start(builder().lease(Duration.ofMillis(1_500)));
+        Await.await(only, Election::isLeader);
+        long token = only.lead().orElseThrow().token();
+        database.begin(TestDatabase.Trouble.ANSWERS_LOST);
+        Thread.sleep(4_000);
+        assertThat(only.lead().orElseThrow().token()).isEqualTo(token);
+        database.end();
+    }
+
+    @Test
+    void restNeedsOnlyTheRenewals() throws Exception {
+        Election first = start(builder().lease(Duration.ofMillis(900)));
+        Await.await(first, Election::isLeader);
+        Election second = start(builder().lease(Duration.ofMillis(900)));
+        Await.awaitExplanation(second, "follows");
+        Thread.sleep(1_000);
+        int before = database.statements();
+        long began = System.nanoTime();
+        Thread.sleep(6_000);
+        double renewals = (System.nanoTime() - began) / 300e6;
+        // both candidates give a sign of life at most once, with two statements
+        assertThat(database.statements() - before).isBetween((int) (renewals / 2), (int) (renewals * 1.2) + 6);
+    }
+
+    @Test
+    void manyElectionsShareTheNode() throws Exception {
+        List<ElectionNode> nodes = new ArrayList<>();
+        for (int i = 0; i < 2; i++) {
+            ElectionNode node = builder().buildNode().start();
+            opened.add(node);
+            nodes.add(node);
+            for (int duty = 0; duty < 20; duty++) {
+                node.election("duty" + duty).spread().open();
+            }
+        }
+        Await.await(() -> nodes.get(1).elections().stream()
+                .allMatch(it -> it.leadership().leader().isPresent()));
+        assertThat(nodes.get(0).config().self())
+                .isNotEqualTo(nodes.get(1).config().self());
+        nodes.get(0).close();
+        Await.await(() -> nodes.get(1).elections().stream().allMatch(Election::isLeader));
+    }
+
+    private JdbcRegister quick() {
+        return JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
+    }
+
+    /** Lists a candidate as release 0.3 does, with a negative identity. It gives no sign of life. */
+    private void listRelease03(Duration lease) throws Exception {
+        quick().join(builder().lease(lease).build().config(), -77);
+    }
+
+    @Test
+    void candidateWithOtherSettingsFollowsUntilTheOthersHaveStopped() throws Exception {
+        JdbcRegister register = JdbcRegister.of(database.source());
+        Election old = start(builder().register(register));
+        Await.await(old, Election::isLeader);
+        Election next = start(builder().register(register).safety(Safety.TOKENS));
+        assertThat(next.explain().toString()).contains("n1", "safety leased", "safety tokens");
+        Await.await(
+                next,
+                it -> it.leadership().leader().equals(Optional.of(old.config().self())));
+        assertThat(database.count("SELECT COUNT(*) FROM regente_candidates")).isEqualTo(1);
+        old.close();
+        Await.await(next, Election::isLeader);
+    }
+
+    /** The old leader is cut off from everything, and its row among the candidates is gone. */
+    @Test
+    void instanceWithShorterLeaseWaitsForThatOfTheHolder() throws Exception {
+        TestDatabase ofOld = new TestDatabase(url());
+        Election old = start(builder().register(JdbcRegister.of(ofOld.source())).lease(Duration.ofSeconds(2)));
+        Await.await(old, Election::isLeader);
+        List<Boolean> oldStillLeads = new CopyOnWriteArrayList<>();
+        Election next = builder()
+                .lease(Duration.ofMillis(600))
+                .onElected(lead -> oldStillLeads.add(old.isLeader()))
+                .build();
+        opened.add(next);
+        next.start();
+        Await.awaitExplanation(next, "n1=connected");
+        assertThat(next.explain().toString()).doesNotContain("waits");
+
+        ofOld.begin(TestDatabase.Trouble.DOWN);
+        old.control().isolate(true);
+        database.execute("DELETE FROM regente_candidates WHERE candidate = 1");
+        Await.await(() -> !oldStillLeads.isEmpty());
+        assertThat(oldStillLeads).containsOnly(false);
+    }
+
+    /** Release 0.3 would wait for its own lease, not for that of this instance. */
+    @Test
+    void otherLeaseWaitsOnlyBesideRelease03() throws Exception {
+        listRelease03(Duration.ofSeconds(3));
+        try (Election same = start(builder())) {
+            Await.await(same, Election::isLeader);
+            assertThat(database.count("SELECT COUNT(DISTINCT settings) FROM regente_candidates"))
+                    .isEqualTo(1);
+        }
+        Election other = start(builder().lease(Duration.ofSeconds(9)));
+        assertThat(other.explain().toString()).contains("n1", "lease 3000 ms", "lease 9000 ms");
+        // it has found the row free, and tried to take it
+        int before = database.statements();
+        Await.await(() -> database.statements() > before + 3);
+        assertThat(other.isLeader()).isFalse();
+        database.execute("DELETE FROM regente_candidates");
+        Await.await(other, Election::isLeader);
+    }
+
+    @Test
+    void killedCandidateOfRelease03StaysListedForItsLease() throws Exception {
+        listRelease03(Duration.ofSeconds(1));
+        long began = System.nanoTime();
+        Election next = start(builder().register(quick()));
+        Await.await(next, Election::isLeader);
+        assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void instancesWithoutPortElectByTheRowAlone() throws Exception {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            ElectionBuilder closed = builder()
+                    .register(JdbcRegister.of(database.source()).withoutPort())
+                    .bind("127.0.0.1:" + taken.getLocalPort());
+            Election first = start(closed);
+            Await.await(first, Election::isLeader);
+            Election second = start(builder());
+            Await.await(second, it -> it.leadership()
+                    .leader()
+                    .equals(Optional.of(first.config().self())));
+            assertThat(database.count(
+                            "SELECT COUNT(*) FROM regente_candidates WHERE candidate = 1 AND address IS NULL"))
+                    .isEqualTo(1);
+            first.close();
+            Await.await(second, Election::isLeader);
+        }
+    }
+
+    /** A killed process leaves its row, which the others remove. */
+    @Test
+    void rowsOfKilledCandidatesGo() throws Exception {
+        JdbcRegister quick = JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
+        for (int i = 0; i < 3; i++) {
+            quick.join(builder().build().config(), 77 + i);
+        }
+        Election living = start(builder().register(quick));
+        assertThat(living.config().self()).hasToString("n4");
+        Await.await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
+        // the tables are emptied by mistake, or restored from an old backup: the candidate comes back
+        database.execute("DELETE FROM regente_candidates");
+        Await.await(() -> database.count("SELECT COUNT(*) FROM regente_candidates WHERE candidate = 4") == 1);
+    }
+
+    @Test
+    void placeOfAnotherCandidateIsLeft() throws Exception {
+        JdbcRegister quick = JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
+        Election election = start(builder().register(quick));
+        database.execute("UPDATE regente_candidates SET candidate_identity = 5");
+        Await.await(election, it -> it.config().self().number() == 2);
+        Await.await(election, Election::isLeader);
+        assertThat(election.leadership().leader()).contains(election.config().self());
+    }
+}

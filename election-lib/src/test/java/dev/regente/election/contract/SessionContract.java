@@ -1,0 +1,115 @@
+package dev.regente.election.contract;
+
+import static dev.regente.election.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The library leaves nothing behind: no waiting session, no useless connection, no setting. */
+abstract class SessionContract {
+    private static final Slot DONE = new Slot(Instant.EPOCH, 1, true);
+    private static final Slot OPEN = new Slot(Instant.EPOCH, 2, false);
+
+    private final Supplier<Database> databases;
+    private Database database;
+
+    SessionContract(Supplier<Database> databases) {
+        this.databases = databases;
+    }
+
+    @BeforeEach
+    void open() {
+        database = databases.get();
+    }
+
+    @Test
+    void statementsThatWaitForLockEndOnTheServer() throws Exception {
+        assertThat(database.waitingSessions()).isZero();
+        Candidate candidate = new Candidate(database.pool);
+        RegisterRow free = candidate.read();
+        SlotStore slots = SlotStore.inDatabase(database.pool);
+        slots.replace("job", null, DONE);
+        try (Connection forgotten = database.connect()) {
+            forgotten.setAutoCommit(false);
+            Database.execute(forgotten, "SELECT term FROM regente_elections FOR UPDATE");
+            Database.execute(forgotten, "SELECT token FROM regente_slots FOR UPDATE");
+            for (Future<?> write : List.of(
+                    database.inBackground(() -> candidate.change(free, candidate.row(1, 1))),
+                    database.inBackground(() -> slots.replace("job", DONE, OPEN)))) {
+                assertThatThrownBy(write::get).hasCauseInstanceOf(SQLException.class);
+            }
+            await(() -> database.waitingSessions() == 0);
+        }
+        assertThat(candidate.read()).isEqualTo(free);
+        assertThat(slots.read("job")).contains(DONE);
+    }
+
+    /** After a failover the pool's open connections only read, and new ones write. */
+    @Test
+    void connectionThatHasBecomeReadOnlyIsDiscarded() throws Exception {
+        DataSource pool = database.newPool(config -> config.setMaximumPoolSize(1));
+        JdbcGuard guard = database.sealedGuard(1);
+        Candidate candidate = new Candidate(pool);
+        RegisterRow free = candidate.read();
+        SlotStore slots = SlotStore.inDatabase(pool);
+        slots.replace("job", null, DONE);
+        for (Database.Step write : List.<Database.Step>of(
+                () -> candidate.change(free, candidate.row(1, 1)),
+                () -> slots.replace("job", DONE, OPEN),
+                () -> guard.seal(pool, 2))) {
+            try (Connection connection = pool.getConnection()) {
+                database.demote(connection);
+            }
+            assertThatThrownBy(write::run).isInstanceOf(SQLException.class);
+            write.run();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void settingsOfBorrowedConnectionAreRestored(boolean autoCommit) throws Exception {
+        try (Connection only = database.connect()) {
+            only.setAutoCommit(autoCommit);
+            only.setNetworkTimeout(Runnable::run, 250_000);
+            List<Object> before = settings(only);
+            DataSource pool = FaultyDataSource.sharing(only);
+            JdbcGuard guard = JdbcGuard.of("orders");
+            JobNode.Slots slots = new JobNode.Slots();
+            JobNode node =
+                    new JobNode(ScheduledJob.inTransaction("job", slots, SlotStore.inDatabase(pool), (slot, it) -> {}));
+            slots.addDue();
+            for (Database.Step use : List.<Database.Step>of(
+                    () -> guard.prepare(pool),
+                    () -> guard.seal(pool, 2),
+                    () -> assertThatThrownBy(() -> guard.seal(pool, 1)).hasMessageContaining("stale"),
+                    () -> assertThat(node.lead(1)).isEqualTo(1),
+                    () -> new Candidate(pool).read())) {
+                use.run();
+                assertThat(settings(only)).isEqualTo(before);
+            }
+        }
+    }
+
+    private static List<Object> settings(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return List.of(connection.getAutoCommit(), connection.getNetworkTimeout(), statement.getQueryTimeout());
+        }
+    }
+}

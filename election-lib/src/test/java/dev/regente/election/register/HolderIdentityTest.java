@@ -1,0 +1,37 @@
+package dev.regente.election.register;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.RegisterRow;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class HolderIdentityTest {
+    private static Duration leaseOf(long identity) {
+        return Duration.ofNanos(HolderIdentity.leaseNanos(new RegisterRow(1, NodeId.of(1), identity, 1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PT0.0001S, PT0.001S",
+        "PT0.6S, PT0.6S",
+        "PT1.023S, PT1.023S",
+        "PT1.024S, PT1.03S",
+        "PT3S, PT3S",
+        "PT30.001S, PT30.1S",
+        "PT1H, PT1H"
+    })
+    void leaseIsReadableAndNeverShorter(Duration lease, Duration read) {
+        assertThat(leaseOf(HolderIdentity.create(lease))).isEqualTo(read);
+    }
+
+    /** Stored rows must keep their meaning. */
+    @Test
+    void formatIsFixed() {
+        assertThat(leaseOf(0x1234_0000L | 1 << 10 | 300)).isEqualTo(Duration.ofSeconds(3));
+        assertThat(leaseOf(Long.MIN_VALUE | 1 << 10 | 300)).as("release 0.3").isZero();
+    }
+}
