@@ -33,10 +33,16 @@ final class SharedConnections {
 
     private final Supplier<HikariConfig> settings;
     private final boolean pooler;
+    /**
+     * Ends a statement shortly before its socket is given up, which alone would leave the session waiting on the server. It does not
+     * cancel a commit, which would then succeed without its synchronous standby.
+     */
+    private final String statementTimeout;
 
-    private SharedConnections(Supplier<HikariConfig> settings, boolean pooler) {
+    private SharedConnections(Supplier<HikariConfig> settings, boolean pooler, int socketMillis) {
         this.settings = settings;
         this.pooler = pooler;
+        this.statementTimeout = "statement_timeout = " + (socketMillis - socketMillis / 6);
     }
 
     /**
@@ -67,7 +73,8 @@ final class SharedConnections {
                         }
                         return config;
                     },
-                    pooler);
+                    pooler,
+                    connection.getNetworkTimeout());
         }
     }
 
@@ -110,21 +117,33 @@ final class SharedConnections {
         return new HikariDataSource(settings.get());
     }
 
+    /** Returns a pool whose transactions have their time limits before the guard's first statement, which may wait for a lock. */
     HikariDataSource newWritePool() {
         HikariConfig config = single("sales-writing");
         if (!pooler) {
-            config.setConnectionInitSql("SET " + IDLE_TRANSACTION_TIMEOUT);
+            config.setConnectionInitSql("SET " + IDLE_TRANSACTION_TIMEOUT + "; SET " + statementTimeout);
+            return new HikariDataSource(config);
         }
-        return new HikariDataSource(config);
+        // behind a pooler, a setting lasts for one transaction only
+        return new HikariDataSource(config) {
+            @Override
+            public Connection getConnection() throws SQLException {
+                Connection connection = super.getConnection();
+                try (Statement statement = connection.createStatement()) {
+                    connection.setAutoCommit(false);
+                    statement.execute("SET LOCAL " + IDLE_TRANSACTION_TIMEOUT + "; " + limitStatements());
+                    return connection;
+                } catch (SQLException e) {
+                    connection.close();
+                    throw e;
+                }
+            }
+        };
     }
 
-    /** Limits the idle time of a write transaction; call it first. Behind a pooler, a setting lasts for one only. */
-    void beginWriting(Connection connection) throws SQLException {
-        if (pooler) {
-            try (Statement statement = connection.createStatement()) {
-                statement.execute("SET LOCAL " + IDLE_TRANSACTION_TIMEOUT);
-            }
-        }
+    /** Returns the statement that limits each of the following ones in its transaction. */
+    String limitStatements() {
+        return "SET LOCAL " + statementTimeout;
     }
 
     HikariDataSource newProbePool() {

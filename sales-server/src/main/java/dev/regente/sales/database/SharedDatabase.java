@@ -122,6 +122,7 @@ public final class SharedDatabase implements SalesData {
             connection.setAutoCommit(false);
             // not closed here: that would close the connection twice
             Statements statements = new Statements(connection);
+            statements.run(connections.limitStatements());
             statements.any("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
             if (!statements.any("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
                 statements.runFile("postgresql-V" + SCHEMA + ".sql");
@@ -141,8 +142,7 @@ public final class SharedDatabase implements SalesData {
 
     private static void addMissingTables(Statements statements) {
         List<String> columns = statements.all(
-                "SELECT column_name FROM information_schema.columns WHERE table_schema = current_schema()"
-                        + " AND table_name = 'sales'",
+                "SELECT attname FROM pg_attribute WHERE attrelid = to_regclass('sales') AND NOT attisdropped",
                 row -> row.getString(1));
         SchemaAdditions.add(statements, columns, "TEXT COLLATE \"C\"", "BIGINT");
     }
@@ -169,7 +169,6 @@ public final class SharedDatabase implements SalesData {
         boolean[] decided = new boolean[1];
         try {
             List<Decision> decisions = guard.callInTransaction(writePool, token, connection -> {
-                connections.beginWriting(connection);
                 List<Decision> made = decide(connection, payloads);
                 decided[0] = true;
                 return made;
@@ -210,9 +209,14 @@ public final class SharedDatabase implements SalesData {
         try (Connection connection = probePool.getConnection();
                 Statement statement = connection.createStatement();
                 ResultSet row = statement.executeQuery("SHOW transaction_read_only")) {
-            return row.next() && row.getString(1).equals("on")
-                    ? Optional.of("the database of --store takes no writes: it is read-only, perhaps a standby")
-                    : Optional.empty();
+            if (!row.next() || !row.getString(1).equals("on")) {
+                return Optional.empty();
+            }
+            // after a failover the open connections lead to the demoted server, and new ones to the new primary
+            for (HikariDataSource pool : List.of(probePool, writePool, readPool)) {
+                pool.getHikariPoolMXBean().softEvictConnections();
+            }
+            return Optional.of("the database of --store takes no writes: it is read-only, perhaps a standby");
         } catch (SQLException | RuntimeException e) {
             return Optional.of("the database of --store does not answer: "
                     + (e.getCause() == null && e instanceof SQLTransientConnectionException
@@ -234,7 +238,7 @@ public final class SharedDatabase implements SalesData {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
                 // for this transaction only: behind a pooler, other connections share the session
-                statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+                statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; " + connections.limitStatements());
                 return query.apply(new SalesView(new Statements(connection)));
             } finally {
                 connection.rollback();

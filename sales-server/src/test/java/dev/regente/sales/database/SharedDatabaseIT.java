@@ -152,6 +152,47 @@ class SharedDatabaseIT {
         }
     }
 
+    /** Otherwise each attempt would leave a session behind, until the server accepts no more. */
+    @Test
+    void statementThatWaitsForLockIsEndedOnTheServer() throws Exception {
+        String url = PostgresFixture.url();
+        SharedDatabase.open(url, "test").close();
+        try (SharedDatabase database = SharedDatabase.open(url + "&socketTimeout=6", "test");
+                Connection other = DriverManager.getConnection(url);
+                Statement statement = other.createStatement()) {
+            other.setAutoCommit(false);
+            statement.execute("SELECT 1 FROM regente_fencing FOR UPDATE");
+            assertThatThrownBy(() -> database.seal(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+            String blocked = "SELECT 1 FROM pg_locks WHERE pg_backend_pid() = ANY (pg_blocking_pids(pid))";
+            long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+            while (statement.executeQuery(blocked).next()) {
+                assertThat(System.nanoTime()).as("no session waits").isLessThan(end);
+            }
+        }
+    }
+
+    /** As after a failover: the open connections only read, and new ones write. */
+    @Test
+    void connectionsToDemotedServerAreReplaced() throws Exception {
+        String url = PostgresFixture.url();
+        SharedDatabase.open(url, "test").close();
+        try (Connection admin = DriverManager.getConnection(url);
+                Statement statement = admin.createStatement()) {
+            statement.execute("CREATE ROLE demoted LOGIN SUPERUSER");
+            statement.execute("ALTER ROLE demoted SET default_transaction_read_only = on");
+            try (SharedDatabase database = SharedDatabase.open(url.replace("user=postgres", "user=demoted"), "test")) {
+                assertThatThrownBy(() -> database.seal(3)).isInstanceOf(SharedDatabase.WriteFailed.class);
+                assertThat(database.trouble()).isPresent();
+                statement.execute("ALTER ROLE demoted RESET default_transaction_read_only");
+                long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
+                while (database.trouble().isPresent() || catchThrowable(() -> database.seal(3)) != null) {
+                    assertThat(System.nanoTime()).as("it writes again").isLessThan(end);
+                }
+                assertThat(database.apply(3, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
+            }
+        }
+    }
+
     @Test
     void readOnlyDatabaseIsReportedAsTrouble() throws Exception {
         String url = PostgresFixture.url();
