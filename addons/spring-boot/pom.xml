@@ -99,6 +99,14 @@
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
+        <configuration>
+          <parameter>
+            <excludes>
+              <!-- an annotation's new element with a default breaks nobody, but japicmp takes it for an abstract method -->
+              <exclude>dev.regente.election.spring.LeaderOnly#silenceLimit()</exclude>
+            </excludes>
+          </parameter>
+        </configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

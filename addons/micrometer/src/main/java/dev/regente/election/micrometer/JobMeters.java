@@ -13,9 +13,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Publishes the results of jobs in a Micrometer registry, each with the tag {@code job}: the timer {@code regente.job.run}, the counters
- * {@code regente.job.failures} and {@code regente.job.missed}, and the gauge {@code regente.job.last.run}, the time of the last run on
- * this node in seconds since 1970, 0 if there was none.
+ * Publishes the results of jobs in a Micrometer registry: the timer {@code regente.job.run}, the counters {@code regente.job.failures} and
+ * {@code regente.job.missed}, the gauge {@code regente.job.overdue}, and the gauge {@code regente.job.last.run}, the time of the last run
+ * on this node in seconds since 1970, 0 if there was none.
+ *
+ * <p>The tag {@code job_name} has the name of the job. So has the older tag {@code job}, which Prometheus renames to {@code exported_job}
+ * because it has a label of that name.
  *
  * <pre>{@code
  * job.listener(new JobMeters(registry, Tags.of("cluster", "orders", "node", "1")));
@@ -28,6 +31,8 @@ public final class JobMeters implements JobListener {
     private final Tags tags;
     /** When each job ran last, in seconds since 1970. */
     private final Map<String, AtomicLong> lastRuns = new ConcurrentHashMap<>();
+
+    private final Map<String, AtomicLong> overdueSlots = new ConcurrentHashMap<>();
 
     /**
      * Creates meters for any number of jobs.
@@ -43,9 +48,26 @@ public final class JobMeters implements JobListener {
     @Override
     public void added(String job) {
         lastRun(job);
-        registry.timer("regente.job.run", tags.and("job", job));
-        registry.counter("regente.job.failures", tags.and("job", job));
-        registry.counter("regente.job.missed", tags.and("job", job));
+        overdueSlots(job);
+        registry.timer("regente.job.run", tagsOf(job));
+        registry.counter("regente.job.failures", tagsOf(job));
+        registry.counter("regente.job.missed", tagsOf(job));
+    }
+
+    private Tags tagsOf(String job) {
+        return tags.and("job", job, "job_name", job);
+    }
+
+    private AtomicLong overdueSlots(String job) {
+        return overdueSlots.computeIfAbsent(job, any -> {
+            AtomicLong slots = new AtomicLong();
+            Gauge.builder("regente.job.overdue", slots, AtomicLong::doubleValue)
+                    .description("Slots of the job that no node has taken, as a node that does not lead sees it")
+                    .tags(tagsOf(job))
+                    .strongReference(true)
+                    .register(registry);
+            return slots;
+        });
     }
 
     private AtomicLong lastRun(String job) {
@@ -54,7 +76,7 @@ public final class JobMeters implements JobListener {
             Gauge.builder("regente.job.last.run", seconds, AtomicLong::doubleValue)
                     .description("When the job ran last on this node, in seconds since 1970; 0 if never")
                     .baseUnit("seconds")
-                    .tags(tags.and("job", job))
+                    .tags(tagsOf(job))
                     .strongReference(true)
                     .register(registry);
             return seconds;
@@ -64,14 +86,19 @@ public final class JobMeters implements JobListener {
     @Override
     public void ran(String job, Instant slot, Duration time, @Nullable Throwable failure) {
         lastRun(job).set(Instant.now().getEpochSecond());
-        registry.timer("regente.job.run", tags.and("job", job)).record(time);
+        registry.timer("regente.job.run", tagsOf(job)).record(time);
         if (failure != null) {
-            registry.counter("regente.job.failures", tags.and("job", job)).increment();
+            registry.counter("regente.job.failures", tagsOf(job)).increment();
         }
     }
 
     @Override
     public void missed(String job, int count) {
-        registry.counter("regente.job.missed", tags.and("job", job)).increment(count);
+        registry.counter("regente.job.missed", tagsOf(job)).increment(count);
+    }
+
+    @Override
+    public void overdue(String job, int count) {
+        overdueSlots(job).set(count);
     }
 }

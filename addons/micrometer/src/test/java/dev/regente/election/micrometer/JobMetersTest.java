@@ -37,4 +37,22 @@ class JobMetersTest {
         assertThat(count("regente.job.failures")).isEqualTo(1);
         assertThat(count("regente.job.missed")).isEqualTo(4);
     }
+
+    @Test
+    void overdueSlotsAreGaugeThatBeginsWithZero() {
+        meters.added("report");
+        assertThat(registry.get("regente.job.overdue").gauge().value()).isZero();
+        meters.overdue("report", 3);
+        assertThat(registry.get("regente.job.overdue").gauge().value()).isEqualTo(3);
+    }
+
+    /** Prometheus has a label {@code job} of its own. */
+    @Test
+    void allMetersHaveTheNameOfTheJobUnderBothTags() {
+        meters.added("report");
+        assertThat(registry.getMeters()).hasSize(5).allSatisfy(meter -> assertThat(
+                        meter.getId().getTags())
+                .containsAll(
+                        Tags.of("job", "report", "job_name", "report").stream().toList()));
+    }
 }

@@ -5,7 +5,6 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionMetrics;
 import dev.regente.election.Eligibility;
 import dev.regente.election.EligibilityCheck;
-import dev.regente.election.JdbcRegister;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
@@ -56,7 +55,7 @@ public class ElectionAutoConfiguration {
             ObjectProvider<DataSource> databases) {
         LeaderOnlyJobs work = jobs.getIfAvailable();
         boolean stepsDown = properties.safety() != Safety.CLASSIC;
-        ElectionBuilder builder = builderWith(properties, new NodeSettings(environment), databases)
+        ElectionBuilder builder = builderWith(properties, environment, databases)
                 .onElected(lead -> {
                     try {
                         events.publishEvent(new LeadershipEvent.Elected(lead));
@@ -88,7 +87,8 @@ public class ElectionAutoConfiguration {
     }
 
     private static ElectionBuilder builderWith(
-            ElectionProperties properties, NodeSettings settings, ObjectProvider<DataSource> databases) {
+            ElectionProperties properties, Environment environment, ObjectProvider<DataSource> databases) {
+        NodeSettings settings = new NodeSettings(environment);
         ElectionBuilder builder = Election.builder(settings.cluster())
                 .safety(properties.safety())
                 .algorithm(properties.algorithm())
@@ -104,7 +104,8 @@ public class ElectionAutoConfiguration {
             builder.node(Integer.parseInt(settings.node())).peers(peers);
         }
         if (properties.database()) {
-            builder.register(JdbcRegister.of(ApplicationDatabase.require(databases)));
+            builder.register(
+                    new DatabaseSettings(environment).register(ApplicationDatabase.require(databases), properties));
         }
         if (!properties.database() || settings.isGiven("regente.lease")) {
             builder.lease(properties.lease());

@@ -65,6 +65,10 @@ public final class ElectionEndpoint {
                             : lastSlots.getOrDefault(method.name(), Map.of()));
             method.job().nextSlot().ifPresent(slot -> job.put("nextSlot", slot.toString()));
             method.job().whyNotRunning().ifPresent(why -> job.put("whyNotRunning", why));
+            int overdue = method.job().overdueSlots();
+            if (overdue > 0) {
+                job.put("overdueSlots", overdue);
+            }
             all.put(method.name(), job);
         }
         state.put("jobs", all);

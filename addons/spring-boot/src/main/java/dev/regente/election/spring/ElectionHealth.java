@@ -42,13 +42,25 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         return leader.map(id -> Integer.toString(id.number())).orElse("none");
     }
 
-    /** Whether this node, if it leads, can run all jobs. */
+    /**
+     * Whether this node, if it leads, can run all jobs. Overdue slots are only a detail: a new instance with a new job must become ready,
+     * or the old leader without that job would never be replaced.
+     */
     static ElectionHealth jobs(LeaderOnlyJobs jobs) {
-        Map<String, Object> troubles = new LinkedHashMap<>();
+        Map<String, Object> details = new LinkedHashMap<>();
+        Map<String, Integer> overdue = new LinkedHashMap<>();
         for (LeaderOnlyMethod method : jobs.jobs()) {
-            method.job().whyNotRunning().ifPresent(why -> troubles.put(method.name(), why));
+            method.job().whyNotRunning().ifPresent(why -> details.put(method.name(), why));
+            int slots = method.job().overdueSlots();
+            if (slots > 0) {
+                overdue.put(method.name(), slots);
+            }
         }
-        return new ElectionHealth(
-                troubles.isEmpty() ? Optional.empty() : Optional.of("jobs do not run: " + troubles.keySet()), troubles);
+        Optional<String> trouble =
+                details.isEmpty() ? Optional.empty() : Optional.of("jobs do not run: " + details.keySet());
+        if (!overdue.isEmpty()) {
+            details.put("overdueSlots", overdue);
+        }
+        return new ElectionHealth(trouble, details);
     }
 }

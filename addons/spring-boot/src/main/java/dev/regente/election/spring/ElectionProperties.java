@@ -29,6 +29,10 @@ import org.springframework.boot.convert.DurationStyle;
  * @param insecure Whether nodes on other machines may take part without a key.
  * @param slots Directory for the slots of scheduled jobs, where all nodes run on one machine. Otherwise they are kept in the application's database.
  * @param stopTimeout How long a stop of the application waits for running @LeaderOnly methods before it gives up the lead.
+ * @param reachableAt With a database: address at which other instances reach this one, if it is not the one it listens on, such as orders-1.example.org:7101.
+ * @param openPort With a database: whether instances listen and connect to each other. Without that, a killed leader is noticed only when its lease is over.
+ * @param schema Schema of Regente's tables (on MySQL: database). Without it, that of the first connection.
+ * @param createTables Whether missing tables are created at the start. Switch it off if Flyway or Liquibase creates them.
  */
 @ConfigurationProperties("regente")
 public record ElectionProperties(
@@ -47,13 +51,58 @@ public record ElectionProperties(
         @Nullable Path key,
         @DefaultValue("false") boolean insecure,
         @Nullable Path slots,
-        @DefaultValue(ElectionProperties.STOP_TIMEOUT) Duration stopTimeout) {
+        @DefaultValue(ElectionProperties.STOP_TIMEOUT) Duration stopTimeout,
+        @Nullable String reachableAt,
+        @DefaultValue("true") boolean openPort,
+        @Nullable String schema,
+        @DefaultValue("true") boolean createTables) {
     static final String CLUSTER = "application";
     static final String STOP_TIMEOUT = "30s";
 
     /** Creates the properties. */
     @ConstructorBinding
     public ElectionProperties {}
+
+    /** Creates the properties with the defaults for the port and the tables of a database. */
+    public ElectionProperties(
+            String cluster,
+            int node,
+            @Nullable String peers,
+            boolean database,
+            @Nullable String bind,
+            @Nullable String advertise,
+            @Nullable Path data,
+            Safety safety,
+            Algorithm algorithm,
+            Duration heartbeat,
+            Duration timeout,
+            Duration lease,
+            @Nullable Path key,
+            boolean insecure,
+            @Nullable Path slots,
+            Duration stopTimeout) {
+        this(
+                cluster,
+                node,
+                peers,
+                database,
+                bind,
+                advertise,
+                data,
+                safety,
+                algorithm,
+                heartbeat,
+                timeout,
+                lease,
+                key,
+                insecure,
+                slots,
+                stopTimeout,
+                null,
+                true,
+                null,
+                true);
+    }
 
     /** Creates the properties with the default time for a stop. */
     public ElectionProperties(

@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.time.Duration;
@@ -8,10 +9,12 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.StringValueResolver;
@@ -22,6 +25,7 @@ final class JobFactory {
 
     private final Supplier<@Nullable SlotStore> stores;
     private final StringValueResolver properties;
+    private final boolean usesDatabase;
     /** The names of jobs by method. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
     /** The methods by the names of their jobs. */
@@ -29,7 +33,9 @@ final class JobFactory {
 
     private volatile boolean isLate;
 
-    JobFactory(Supplier<@Nullable SlotStore> stores, StringValueResolver properties) {
+    /** @param usesDatabase whether the election needs the database anyway, so that methods without slots may need it too */
+    JobFactory(Supplier<@Nullable SlotStore> stores, StringValueResolver properties, boolean usesDatabase) {
+        this.usesDatabase = usesDatabase;
         this.stores = stores;
         this.properties = properties;
     }
@@ -70,7 +76,33 @@ final class JobFactory {
                 method.setJob(job(method, schedule, store, isStopping));
             }
         });
+        if (usesDatabase) {
+            added.stream().filter(method -> !schedules.containsKey(method)).forEach(this::keepCallsApart);
+        }
         isLate = true;
+    }
+
+    private void keepCallsApart(LeaderOnlyMethod method) {
+        SlotStore store = stores.get();
+        if (store != null) {
+            String given = properties.resolveStringValue(method.annotation().name());
+            JobLock lock = JobLock.of(given == null || given.isEmpty() ? nameWithBean(method) : shorten(given), store);
+            setSilenceLimit(method, lock::silenceLimit);
+            method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock));
+        }
+    }
+
+    private void setSilenceLimit(LeaderOnlyMethod method, Consumer<Duration> setting) {
+        String limit = properties.resolveStringValue(method.annotation().silenceLimit());
+        try {
+            if (limit != null && !limit.isEmpty()) {
+                setting.accept(DurationStyle.detectAndParse(limit));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(
+                    "the silenceLimit of " + method.description() + " is '" + limit + "'",
+                    "give a positive duration, such as 30s or 2m");
+        }
     }
 
     private ScheduledJob job(
@@ -96,6 +128,7 @@ final class JobFactory {
                 job.renamedFrom(former);
             }
         }
+        setSilenceLimit(method, job::silenceLimit);
         return annotation.repeatInterrupted() ? job.repeatsInterrupted() : job;
     }
 

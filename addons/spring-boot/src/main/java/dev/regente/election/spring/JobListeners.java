@@ -28,4 +28,9 @@ final class JobListeners implements JobListener {
     public void missed(String job, int count) {
         beans.forEach(bean -> bean.missed(job, count));
     }
+
+    @Override
+    public void overdue(String job, int count) {
+        beans.forEach(bean -> bean.overdue(job, count));
+    }
 }

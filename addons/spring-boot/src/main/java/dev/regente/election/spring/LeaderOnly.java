@@ -38,4 +38,12 @@ public @interface LeaderOnly {
 
     /** Whether a slot whose run was interrupted runs again; by default it is skipped. */
     boolean repeatInterrupted() default false;
+
+    /**
+     * How long the next run waits for a run whose instance has fallen silent, such as {@code 2m}; by default 30 s. It does not limit how
+     * long a run may take. May contain {@code ${...}}.
+     *
+     * @see dev.regente.election.schedule.ScheduledJob#silenceLimit
+     */
+    String silenceLimit() default "";
 }

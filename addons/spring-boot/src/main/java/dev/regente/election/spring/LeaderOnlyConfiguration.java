@@ -1,7 +1,6 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
-import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.SlotStore;
 import java.nio.file.Path;
@@ -32,7 +31,10 @@ public class LeaderOnlyConfiguration {
         return new LeaderOnlyJobs(
                 election,
                 new JobListeners(listeners),
-                new JobFactory(() -> slots(store, database, environment), new EmbeddedValueResolver(beans)),
+                new JobFactory(
+                        () -> slots(store, database, environment),
+                        new EmbeddedValueResolver(beans),
+                        new NodeSettings(environment).usesDatabase()),
                 () -> scheduling.stream().findAny().isPresent(),
                 // not from ElectionProperties, which exist only together with an election of the starter
                 new NodeSettings(environment).stopTimeout());
@@ -52,11 +54,7 @@ public class LeaderOnlyConfiguration {
                 database,
                 "the slots of scheduled @LeaderOnly methods need",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
-        if (only == null) {
-            return null;
-        }
-        JdbcSlots slots = SlotStore.inDatabase(only);
-        return settings.usesDatabase() ? slots.inCluster(settings.cluster()) : slots;
+        return only == null ? null : new DatabaseSettings(environment).slots(only);
     }
 
     @Bean

@@ -12,7 +12,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -44,6 +46,9 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     private final Duration stopTimeout;
     private final RunningWork work = new RunningWork();
     private final List<LeaderOnlyMethod> methods = new CopyOnWriteArrayList<>();
+    /** The methods of which the log has said that they do nothing on this node. */
+    private final Set<String> skipped = ConcurrentHashMap.newKeySet();
+
     private volatile boolean isUsed;
     private volatile boolean initialized;
     private volatile boolean running;
@@ -156,9 +161,16 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             if (method != null && method.job() != null) {
                 CurrentSlot.clear();
             }
-            boolean ran = runIfLeader(name, invocation);
+            boolean ran = runIfLeader(name, method, invocation);
             if (!ran && (method == null || !SpringSchedule.repeats(method.method()))) {
                 warnWithoutLeader(name);
+            }
+            if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
+                skipped.add(name);
+                LOG.info(
+                        "{} was called and did nothing, because this node does not lead; further such calls are not logged."
+                                + " In tests, give the application a FakeElection",
+                        name);
             }
         } finally {
             if (method != null) {
@@ -170,7 +182,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         return null;
     }
 
-    /** Logs that no node does the work of a call. Other nodes than the leader are silent. */
+    /** Logs that no node does the work of a call. */
     private void warnWithoutLeader(String name) {
         Leadership known = election.getObject().leadership();
         // a mock returns null
@@ -182,9 +194,11 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
     }
 
-    private boolean runIfLeader(String name, MethodInvocation invocation) throws Throwable {
+    private boolean runIfLeader(String name, @Nullable LeaderOnlyMethod method, MethodInvocation invocation)
+            throws Throwable {
         Throwable[] thrown = new Throwable[1];
-        boolean ran = election.getObject().tryAsLeader(token -> {
+        boolean[] ran = new boolean[1];
+        Runnable call = () -> ran[0] = election.getObject().tryAsLeader(token -> {
             long start = System.nanoTime();
             try {
                 invocation.proceed();
@@ -194,10 +208,16 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             listener.ran(name, Instant.now(), time, thrown[0]);
         });
+        ExclusiveCalls exclusive = method == null ? null : method.exclusiveCalls();
+        if (exclusive != null && method.isCalledByScheduler()) {
+            exclusive.run(() -> !work.isPaused() && election.getObject().isLeader(), call);
+        } else {
+            call.run();
+        }
         if (thrown[0] != null) {
             throw thrown[0];
         }
-        return ran;
+        return ran[0];
     }
 
     private @Nullable LeaderOnlyMethod find(MethodInvocation invocation) {
@@ -253,7 +273,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         List<String> names = running();
         if (!names.isEmpty() && reason != RevokeReason.RENEWED) {
             LOG.warn(
-                    "lead lost while {} runs: the next leader may run it again before this run ends",
+                    "lead lost while {} runs: the next leader may run it again before this run ends, if this node falls"
+                            + " silent or the run is not in the store",
                     String.join(", ", names));
         }
     }

@@ -40,6 +40,7 @@ final class LeaderOnlyMethod {
     private final AtomicInteger calls = new AtomicInteger();
 
     private volatile @Nullable ScheduledJob job;
+    private volatile @Nullable ExclusiveCalls exclusiveCalls;
     private volatile @Nullable ScheduledTask check;
 
     LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
@@ -102,6 +103,16 @@ final class LeaderOnlyMethod {
 
     void setJob(ScheduledJob newJob) {
         job = newJob;
+    }
+
+    /** Returns null if the method has a job, or its calls are not kept apart. */
+    @Nullable
+    ExclusiveCalls exclusiveCalls() {
+        return exclusiveCalls;
+    }
+
+    void setExclusiveCalls(ExclusiveCalls calls) {
+        exclusiveCalls = calls;
     }
 
     /** Sets the task that looks for missed slots. */

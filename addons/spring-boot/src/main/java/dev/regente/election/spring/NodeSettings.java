@@ -62,7 +62,7 @@ final class NodeSettings {
     }
 
     /** Reads a property as Spring Boot does, which names the property in its message if the value is wrong. */
-    private <T> Optional<T> read(String property, Bindable<T> type) {
+    <T> Optional<T> read(String property, Bindable<T> type) {
         BindResult<T> value = Binder.get(environment).bind(property, type);
         return Optional.ofNullable(value.orElse(null));
     }
