@@ -20,9 +20,8 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
-      - name: Allow the user namespaces of the grader's sandbox
-        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
-      - run: .ci/run
+      - name: Run all checks as root, which the tests of the operations pages need for their namespaces
+        run: sudo --preserve-env env "PATH=$PATH" .ci/run
 
   verify:
     strategy:

@@ -119,7 +119,7 @@ final class Sources {
                 }
                 skip(name, in);
             }
-        } catch (ZipException e) {
+        } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
             throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
         }
         if (entries == before) {

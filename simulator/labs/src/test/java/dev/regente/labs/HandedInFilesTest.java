@@ -159,6 +159,16 @@ class HandedInFilesTest {
     }
 
     @Test
+    void damagedNameInZipFileIsThatStudentsProblem() throws IOException {
+        byte[] archive = zip(Map.of("Ring.java", new byte[9]));
+        archive[30] = (byte) 0xFF; // the first byte of the first name
+        Files.write(directory.resolve("lab.zip"), archive);
+        assertThatThrownBy(() -> Sources.of(List.of(directory)))
+                .isInstanceOf(IOException.class)
+                .hasMessageStartingWith("lab.zip cannot be unpacked");
+    }
+
+    @Test
     void zipFilesInZipFilesAreUnpackedAndOtherKindsAreNamed() throws IOException {
         byte[] inner = zip(Map.of("src/Ring.java", RIGHT.getBytes(StandardCharsets.UTF_8)));
         Files.write(
