@@ -1,26 +1,36 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
-import dev.regente.election.ElectionRequest;
+import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
 /** {@code regente node replace}: replaces a lost disk with an empty one, and prints what it is waiting for. */
 final class DiskReplacement {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
+    /** How long a node whose options do not fit a voter waits for other members. Members call a missing node every second. */
+    private static final long CALL_MILLIS = 8_000;
 
     private final Election election;
-    private final boolean force;
+    private final BooleanSupplier hasOwnRecord;
     private final PrintStream out;
     private final PrintStream err;
 
-    DiskReplacement(Election election, boolean force, PrintStream out, PrintStream err) {
+    /**
+     * @param election started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
+     * @param hasOwnRecord whether one of its events {@linkplain #showsOwnRecord has shown} that
+     */
+    DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStream out, PrintStream err) {
         this.election = election;
-        this.force = force;
+        this.hasOwnRecord = hasOwnRecord;
         this.out = out;
         this.err = err;
     }
@@ -43,42 +53,77 @@ final class DiskReplacement {
         return text.toString();
     }
 
+    /** Whether this event says that the disk votes already. */
+    static boolean showsOwnRecord(ElectionEvent event) {
+        return event.kind() == ElectionEvent.Kind.EXPLAIN
+                && event.explanation().key().equals("nothing-to-replace");
+    }
+
     int run() {
         try (election) {
-            Explanation state = election.explain();
-            if (waitReason(state).isEmpty()) {
-                err.println(
-                        "regente node replace: this disk has a record of its own, so there is nothing to replace; start"
-                                + " the node without replace");
-                return ExitCode.USAGE;
-            }
-            election.control().request(new ElectionRequest.Replace(force));
+            // answered before or after the request to replace; all later questions are answered after it
+            election.explain();
             CountDownLatch pause = new CountDownLatch(1);
             String lastReason = "";
             for (long waited = 0; waited < TIMEOUT_MILLIS; waited += POLL_MILLIS) {
-                state = election.explain();
+                Explanation state = election.explain();
                 if (state.key().equals("stopped") || state.key().equals("halted")) {
-                    err.println("regente node replace: the node gave up before it was done: " + state);
-                    return ExitCode.SOFTWARE;
+                    return fail("the node gave up before it was done: " + state, ExitCode.SOFTWARE);
                 }
                 String reason = waitReason(state);
-                if (reason.isEmpty()) {
-                    out.println("done: this disk takes the place of the lost one; start the node without replace");
-                    return ExitCode.OK;
+                if (hasOwnRecord.getAsBoolean() || (reason.isEmpty() && voters().contains(self()))) {
+                    return finish(reason);
                 }
-                if (!reason.equals(lastReason) && waited > 0) {
+                if (waited >= CALL_MILLIS && (!voters().contains(self()) || voters().size() == 1)) {
+                    return fail(
+                            reason.isEmpty()
+                                    ? self()
+                                            + " has no vote among the members, so there is nothing to replace; start it"
+                                            + " without replace, and for a vote give the command add"
+                                    : "no member has called. It " + reason,
+                            ExitCode.USAGE);
+                }
+                if (!reason.isEmpty() && !reason.equals(lastReason) && waited > 0) {
                     lastReason = reason;
                     out.println("waiting: " + reason);
                     out.flush();
                 }
                 pause.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
-            err.println("regente node replace: not all others answered within " + TIMEOUT_MILLIS / 1_000
-                    + " s: start them, or read about --force. It " + lastReason);
-            return ExitCode.SOFTWARE;
+            return fail(
+                    "not all others answered within " + TIMEOUT_MILLIS / 1_000
+                            + " s: start them, or read about --force. It " + lastReason,
+                    ExitCode.SOFTWARE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.SOFTWARE;
         }
+    }
+
+    private NodeId self() {
+        return election.config().self();
+    }
+
+    private List<NodeId> voters() {
+        return new Roster(List.copyOf(election.control().members().keySet())).voters();
+    }
+
+    /** @param reason why the node has no vote; empty if it has one */
+    private int finish(String reason) {
+        // makes the record durable, and delivers the last events
+        election.close();
+        if (hasOwnRecord.getAsBoolean()) {
+            return fail(
+                    "this disk has a record of its own, so there is nothing to replace; "
+                            + (reason.isEmpty() ? "start the node without replace" : reason),
+                    ExitCode.USAGE);
+        }
+        out.println("done: this disk takes the place of the lost one; start the node without replace");
+        return ExitCode.OK;
+    }
+
+    private int fail(String message, int code) {
+        err.println("regente node replace: " + message);
+        return code;
     }
 }

@@ -47,7 +47,7 @@ public final class MembersCommand implements Callable<Integer> {
             names = "--peers",
             required = true,
             paramLabel = "1=HOST:PORT,...",
-            description = "Nodes to ask; one that answers is enough.")
+            description = "Nodes to ask; one that answers is enough, as it names the others.")
     private String peers;
 
     @Option(names = "--cluster", description = "The name of the cluster, if the nodes have one of their own.")
@@ -55,6 +55,14 @@ public final class MembersCommand implements Callable<Integer> {
 
     @Option(names = "--id", description = "With a certificate: the number of the node that it names.")
     private Integer id;
+
+    @Option(
+            names = "--force",
+            description = {
+                "With add or remove: also if no majority of the voters would answer afterwards, which stops the",
+                "cluster until one does; with add, also if the number had another disk, which is gone for good."
+            })
+    private boolean force;
 
     @Mixin
     private SecurityOptions security;
@@ -91,9 +99,12 @@ public final class MembersCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     lists ? "members takes no node" : action + " needs a node, such as " + example());
         }
+        if (force && (lists || action.equals("move"))) {
+            throw new IllegalArgumentException("--force belongs to add and remove");
+        }
         try {
             if (!lists) {
-                change(members);
+                change(force ? members.forced() : members);
                 out.println(
                         action.equals("move")
                                 ? "done: start node " + node + " there, with this address in its options"

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -112,6 +113,7 @@ public final class NodeCommand implements Callable<Integer> {
         CompletableFuture<String> end = new CompletableFuture<>();
         CompletableFuture<Void> leaderKnown = new CompletableFuture<>();
         EventPrinter printer = new EventPrinter(node.id, events == Events.JSON, System.out);
+        AtomicBoolean hasOwnRecord = new AtomicBoolean();
         Election election;
         try {
             ElectionBuilder builder = describe().listener(event -> {
@@ -120,9 +122,14 @@ public final class NodeCommand implements Callable<Integer> {
                     end.complete(event.reason());
                 } else if (event.kind() == ElectionEvent.Kind.LEADER && event.node() != null) {
                     leaderKnown.complete(null);
+                } else if (DiskReplacement.showsOwnRecord(event)) {
+                    hasOwnRecord.set(true);
                 }
             });
             builder.withoutWarmUp();
+            if (action != null) {
+                builder.replacesLostDisk(force);
+            }
             observation.describe(node.id, builder);
             election = builder.build();
             observation.startHttp(node.id, election, printer);
@@ -132,7 +139,7 @@ public final class NodeCommand implements Callable<Integer> {
             return fail(e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
         }
         if (action != null) {
-            int status = new DiskReplacement(election, force, System.out, System.err).run();
+            int status = new DiskReplacement(election, hasOwnRecord::get, System.out, System.err).run();
             giveToOwnerOfDirectory();
             return status;
         }

@@ -5,6 +5,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.Role;
 import dev.regente.election.picocli.AlgorithmConverter;
+import dev.regente.election.picocli.MemberOptions;
 import dev.regente.election.picocli.NodeRoleConverter;
 import dev.regente.election.picocli.PriorityConverter;
 import dev.regente.election.picocli.SecurityOptions;
@@ -66,6 +67,9 @@ final class NodeOptions {
     @Mixin
     private SecurityOptions security;
 
+    @Mixin
+    private MemberOptions memberRights;
+
     /** Creates the description of the node. */
     ElectionBuilder describe() {
         if (data == null && !volatileData) {
@@ -91,6 +95,7 @@ final class NodeOptions {
             builder.volatileData();
         }
         security.describe(builder);
+        memberRights.describe(builder);
         if (bind != null) {
             builder.bind(bind);
         }

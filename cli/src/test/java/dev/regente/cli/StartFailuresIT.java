@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.regente.cli.sales.Keytool;
+import dev.regente.election.Election;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,6 +15,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,15 +113,14 @@ class StartFailuresIT {
         /** Makes the data directory one of node 1, as a start that succeeds does. */
         Path used() throws Exception {
             Path used = server.electionData(data);
-            CommandLine replace = Main.commandLine(new NodeCommand(), "regente node");
-            replace.setErr(new PrintWriter(new StringWriter()));
-            // ends at once, because a node without peers has nothing to replace, and leaves its record
-            replace.execute(
-                    "replace",
-                    "--cluster=" + server.cluster(),
-                    "--id=1",
-                    "--peers=1=127.0.0.1:" + FreePorts.find(1).get(0),
-                    "--data=" + used);
+            try (Election alone = Election.builder(server.cluster())
+                    .node(1)
+                    .peers("1=127.0.0.1:" + FreePorts.find(1).get(0))
+                    .data(used)
+                    .build()
+                    .start()) {
+                alone.awaitLeader(Duration.ofMinutes(5));
+            }
             assertThat(used.resolve("election-term.record")).exists();
             return used;
         }

@@ -4,8 +4,11 @@ import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.Objection;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.members.MemberRights;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.ElectionMeter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -44,6 +47,11 @@ final class Callbacks {
     /** Whether the code of a fail-over is warmed up once there is a leader. */
     boolean warmsUp = true;
 
+    /** Who may change the members. */
+    MemberRights memberRights = MemberRights.ALL;
+    /** What the kernel is told at each start, before its first message. */
+    final List<ElectionAsk> firstRequests = new ArrayList<>();
+
     private @Nullable Duration nextPause;
     private volatile @Nullable String electedFailure;
 
@@ -79,6 +87,8 @@ final class Callbacks {
         copy.trace = trace;
         copy.service = service;
         copy.warmsUp = warmsUp;
+        copy.memberRights = memberRights;
+        copy.firstRequests.addAll(firstRequests);
         return copy;
     }
 

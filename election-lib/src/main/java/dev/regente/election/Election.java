@@ -15,6 +15,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.members.MemberService;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
@@ -28,8 +29,8 @@ import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshException;
+import dev.regente.election.tcp.Question;
 import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,10 +100,9 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     private volatile @Nullable Objections objections;
     /** Answers operators; null if the members cannot change. On the loop. */
-    private volatile @Nullable MemberRequests memberRequests;
+    private volatile @Nullable MemberService memberService;
 
-    /** The members since the last change; null if there was none. */
-    private volatile @Nullable Configuration changedMembers;
+    private final ElectionMembers members;
 
     private volatile boolean ended;
 
@@ -123,6 +123,7 @@ public final class Election implements LeaderElection, AutoCloseable {
             ElectionNode sharedNode) {
         this.config = config;
         this.attachments = attachments;
+        this.members = new ElectionMembers(this, attachments);
         this.callbacks = callbacks;
         this.kernelName = kernelName;
         this.sharedNode = sharedNode;
@@ -171,8 +172,8 @@ public final class Election implements LeaderElection, AutoCloseable {
         }
         loop = nodeLoop;
         host = kernelHost;
-        memberRequests = kernel instanceof ElectionKernel confirmed && sharedNode == null
-                ? new MemberRequests(config, confirmed, nodeLoop, kernelHost::requestNow, attachments)
+        memberService = kernel instanceof ElectionKernel confirmed && sharedNode == null
+                ? new MemberService(config.self(), confirmed, nodeLoop, callbacks.memberRights, members)
                 : null;
     }
 
@@ -298,6 +299,9 @@ public final class Election implements LeaderElection, AutoCloseable {
                     failed);
             attachments.forEach(attachment -> attachment.runOn(created));
             runOn(created, created.host(election));
+            if (memberService != null && config.data().isPresent()) {
+                created.callAllPeers();
+            }
             return created;
         }
 
@@ -309,6 +313,7 @@ public final class Election implements LeaderElection, AutoCloseable {
             // runs next on the loop: after the start, and before the kernel's record is written, so before any
             // candidacy
             loop.run(Election.this::beginChecks);
+            callbacks.firstRequests.forEach(first -> host.request(() -> first));
         }
 
         @Override
@@ -367,38 +372,6 @@ public final class Election implements LeaderElection, AutoCloseable {
                 kernel instanceof ElectionKernel confirmed ? confirmed : null);
     }
 
-    private void changeMembers(ElectionNotice.MembersChanged change) {
-        Configuration configuration = change.configuration();
-        Map<NodeId, Address> peers = new TreeMap<>();
-        for (Configuration.Member each : configuration.members()) {
-            if (!each.id().equals(config.self())) {
-                peers.put(each.id(), Address.parse(each.address()));
-            }
-        }
-        Roster members = configuration.roster(config.self());
-        boolean isMember = peers.size() < configuration.members().size();
-        warnOfOwnAddress(configuration);
-        loop.changeMembers(members, peers, isMember);
-        changedMembers = configuration;
-        attachments.forEach(attachment -> attachment.passMembers(members, change.isFirstDisk()));
-    }
-
-    /** Warns if the others look for this node at another address than that of its settings. */
-    private void warnOfOwnAddress(Configuration configuration) {
-        String own = config.addresses().get(config.self());
-        configuration.members().stream()
-                .filter(each ->
-                        each.id().equals(config.self()) && !each.address().equals(own))
-                .forEach(each -> LOG.warn(
-                        "{}: the other nodes look for it at {}, and its settings say {}: start it with the former, or give"
-                                + " the command: move {}={}",
-                        config.self(),
-                        each.address(),
-                        own,
-                        config.self().number(),
-                        own));
-    }
-
     /** Gets the notices and explanations of this election's kernel. */
     private final class Listener implements KernelSetup.Listener {
         @Override
@@ -407,10 +380,10 @@ public final class Election implements LeaderElection, AutoCloseable {
             if (notice instanceof ElectionNotice.Elected) {
                 objections.elected();
             }
-            if (notice instanceof ElectionNotice.ChangeEnded it && memberRequests != null) {
-                memberRequests.changeEnded(it.refused());
+            if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
+                memberService.changeEnded(it.refused());
             } else if (notice instanceof ElectionNotice.MembersChanged it) {
-                changeMembers(it);
+                members.changed(it);
             }
             if (callbacks.warmsUp && notice instanceof ElectionNotice.LeaderChanged) {
                 WarmUp.begin(config);
@@ -422,11 +395,28 @@ public final class Election implements LeaderElection, AutoCloseable {
 
         @Override
         public void explained(Explanation explanation, long nanos) {
+            logConflict(explanation);
             loop.optionalCallback("listener", () -> state.explained(explanation, nanos));
+        }
+
+        private void logConflict(Explanation explanation) {
+            if (explanation.key().equals("stale-disk") && kernel instanceof ElectionKernel confirmed) {
+                LOG.error("{} neither leads nor votes any more: {}", config.self(), confirmed.whyMute());
+            } else if (explanation.key().equals("other-history")) {
+                List<Explanation.Detail> details = explanation.details();
+                LOG.warn(
+                        "{} ignores {}: {}",
+                        config.self(),
+                        details.get(0).value(),
+                        details.get(1).value());
+            }
         }
 
         @Override
         public void connected(NodeId peer, String profile) {
+            if (memberService != null && members.haveChanged() && loop.comparesHistory(peer)) {
+                host.requestNow(new ElectionAsk.TellMembers(peer));
+            }
             try {
                 services.remove(peer);
                 Service.parse(profile).ifPresent(service -> services.put(peer, service));
@@ -442,8 +432,8 @@ public final class Election implements LeaderElection, AutoCloseable {
         }
 
         @Override
-        public String asked(String question) {
-            return memberRequests == null ? "" : memberRequests.answer(question);
+        public String asked(String question, Question.Asker asker) {
+            return memberService == null ? "" : memberService.answer(question, asker);
         }
 
         @Override
@@ -501,17 +491,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /** Returns the members that this node knows, with their addresses. */
     List<Configuration.Member> knownMembers() {
-        Configuration changed = changedMembers;
-        return changed != null
-                ? changed.members()
-                : config.roster().members().stream()
-                        .map(each -> new Configuration.Member(
-                                each.id(),
-                                each.role(),
-                                each.priority(),
-                                config.addresses().get(each.id()),
-                                0))
-                        .toList();
+        return members.members();
     }
 
     /** Returns the addresses of the applications that nodes told this one, by node. A node may have ended since. */
@@ -601,12 +581,13 @@ public final class Election implements LeaderElection, AutoCloseable {
         if (config.register().isPresent()) {
             answer = running.explainRegister(answer, kernelName, links);
         } else if (answer.key().equals("no-leader")) {
-            long reachable = config.roster().voters().stream()
+            Roster roster = members.roster();
+            long reachable = roster.voters().stream()
                     .filter(voter -> voter.equals(config.self()) || "connected".equals(links.get(voter)))
                     .count();
             answer = state.withLastExplanation(answer, NanoClock.nanos())
-                    .with("voters", config.roster().voters().size())
-                    .with("needed", config.roster().quorum())
+                    .with("voters", roster.voters().size())
+                    .with("needed", roster.quorum())
                     .with("reachable", reachable);
         }
         Optional<String> clockProblem = clocks().problem();

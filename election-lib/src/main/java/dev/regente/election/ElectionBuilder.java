@@ -2,10 +2,13 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.members.MemberRights;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.tcp.Address;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +17,7 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -285,6 +289,43 @@ public final class ElectionBuilder {
         return this;
     }
 
+    /**
+     * Says that the data of this node was restored from a backup, into an empty directory, and that it belongs to a new cluster. It then
+     * ignores the machines of the earlier cluster, and never takes their members as proof that its own disk is stale. Give it at every
+     * start with this directory.
+     */
+    public ElectionBuilder restored() {
+        singleElectionMethods.add("restored");
+        callbacks.firstRequests.add(new ElectionAsk.NewCluster());
+        return this;
+    }
+
+    /**
+     * Lets the empty directory of this node replace a lost one, as {@link ElectionRequest.Replace} does, but from the start. So the node
+     * never forms a cluster alone, and its peers may be those from before a change of the members. Without effect on a disk that votes.
+     *
+     * @param force as for {@link ElectionRequest.Replace}
+     */
+    public ElectionBuilder replacesLostDisk(boolean force) {
+        singleElectionMethods.add("replacesLostDisk");
+        callbacks.firstRequests.add(new ElectionAsk.Replace(force));
+        return this;
+    }
+
+    /**
+     * Lets only the certificates with these numbers change the {@linkplain Members members}; by default all may, except those of removed
+     * nodes. A number need not be that of a member. The leader checks it, so give it on all nodes. Needs {@link Security.Certificates}.
+     */
+    public ElectionBuilder membersChangedBy(int... numbers) {
+        if (numbers.length == 0) {
+            throw new IllegalArgumentException("membersChangedBy: give the number of at least one certificate");
+        }
+        singleElectionMethods.add("membersChangedBy");
+        callbacks.memberRights =
+                new MemberRights(Arrays.stream(numbers).mapToObj(NodeId::of).collect(Collectors.toSet()));
+        return this;
+    }
+
     /** Allows unencrypted traffic to other machines. */
     public ElectionBuilder insecure() {
         insecure = true;
@@ -414,6 +455,10 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException with one line that contains the wrong values
      */
     public Election build() {
+        if (!callbacks.memberRights.equals(MemberRights.ALL) && !(security instanceof Security.Certificates)) {
+            throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
+                    + " a shared key does not say who asks");
+        }
         return new Election(config(), callbacks.copy(), List.copyOf(attachments));
     }
 

@@ -1,26 +1,27 @@
 package dev.regente.election;
 
+import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.members.MemberAnswer;
+import dev.regente.election.members.MemberClient;
+import dev.regente.election.members.MemberRequest;
+import dev.regente.election.members.StoredMembers;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.Credentials;
+import dev.regente.election.storage.RecordStore;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.tcp.MeshException;
 import dev.regente.election.tcp.Question;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Shows and changes the members of a running cluster, from any machine that has its key or a certificate. A change goes on in steps, which the
@@ -33,19 +34,19 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class Members {
-    private static final long PAUSE_NANOS = 100_000_000;
-    /** Begins the answer of a node that does not belong to the cluster. */
-    private static final String OUTSIDE = "outside ";
-
-    private final String cluster;
-    private final Optional<CredentialSource> credentials;
-    private final boolean insecure;
-    private final Map<NodeId, Address> known = new LinkedHashMap<>();
-    /** The leader that has made the last change; null if it is not known. Others may not have heard of the change yet. */
-    private @Nullable NodeId informed;
+    private final MemberClient client;
+    private final boolean force;
 
     /** One member of the cluster. {@code state} says in a few words whether it is connected, and whether it leads. */
     public record Member(int id, Role role, String address, String state) {}
+
+    /**
+     * The members that a node has stored.
+     *
+     * @param peers in the form of {@link ElectionBuilder#peers(String)}
+     * @param removed the numbers that were members and are none now
+     */
+    public record Stored(String peers, List<Integer> removed) {}
 
     /** A change was refused, or no node answers. The message says why, and what to do. */
     public static final class RefusedException extends Exception {
@@ -58,10 +59,33 @@ public final class Members {
 
     /** @param node whose credentials are shown */
     Members(ElectionConfig config, NodeId node) {
-        cluster = config.cluster();
-        insecure = config.insecure();
-        credentials = config.credentials().map(source -> new Own(source, node));
-        config.addresses().forEach((id, address) -> known.put(id, Address.parse(address)));
+        Optional<CredentialSource> credentials = config.credentials().map(source -> new Own(source, node));
+        client = new MemberClient(
+                config.addresses(),
+                (asked, address, question) -> Question.ask(network(config, credentials, asked, address), question));
+        force = false;
+    }
+
+    private Members(MemberClient client, boolean force) {
+        this.client = client;
+        this.force = force;
+    }
+
+    private static MeshConfig network(
+            ElectionConfig config, Optional<CredentialSource> credentials, NodeId node, String address) {
+        return new MeshConfig(
+                config.cluster(),
+                Question.ASKER,
+                Address.parse("127.0.0.1:0"),
+                Map.of(node, Address.parse(address)),
+                1,
+                1,
+                Map.of(),
+                "",
+                List.of(),
+                config.insecure() || credentials.isPresent(),
+                credentials,
+                MeshConfig.Times.DEFAULT);
     }
 
     /** The credentials of a node, for somebody who asks in its place. */
@@ -82,17 +106,37 @@ public final class Members {
         }
     }
 
-    /** Returns the members, as the first node that answers knows them. */
+    /**
+     * Reads the members in the data directory of a node, for a backup. The node may run, but in another process. Empty if the members were
+     * never changed: then they are those of the node's settings.
+     */
+    public static Optional<Stored> stored(Path data) throws IOException {
+        Path file = data.resolve(Election.TERM_STORE + ".record");
+        List<Value> records = Files.exists(file) ? RecordStore.peek(file) : List.of();
+        return records.stream()
+                .map(TermRecord::fromValue)
+                .filter(record -> record.configuration() != null)
+                .findFirst()
+                .map(record -> new Stored(
+                        StoredMembers.asPeers(record.configuration().members()),
+                        record.removedMembers().stream().map(NodeId::number).toList()));
+    }
+
+    /** Returns the members as the leader knows them; without a leader, as the first member that answers does. */
     public List<Member> list() throws RefusedException, InterruptedException {
-        List<Member> members = new ArrayList<>();
-        for (String line : askAny("members").split("\n", -1)) {
-            String[] words = line.split(" ", 4);
-            if (words.length == 4) {
-                members.add(new Member(Integer.parseInt(words[0]), Role.parse(words[1]), words[2], words[3]));
-            }
-        }
-        members.forEach(each -> known.put(NodeId.of(each.id()), Address.parse(each.address())));
-        return members;
+        return ((MemberAnswer.Listing) unlessRefused(client.list()))
+                .members().stream()
+                        .map(each -> new Member(
+                                each.id().number(), Role.valueOf(each.role().name()), each.address(), each.state()))
+                        .toList();
+    }
+
+    /**
+     * Returns these members for changes that are otherwise refused: after which no majority of the voters would answer, or which give a
+     * vote to a new disk under a number that had another one. A cluster without a majority has no leader, and cannot undo the change.
+     */
+    public Members forced() {
+        return new Members(client, true);
     }
 
     /**
@@ -101,119 +145,23 @@ public final class Members {
      * @param progress gets what the change waits for, whenever that is something else
      */
     public void add(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
-        MemberRequests.checkAddress(address);
-        change("add " + id + "=" + address, progress);
+        unlessRefused(client.change(new MemberRequest.Add(NodeId.of(id), address, Roster.Role.VOTER, force), progress));
     }
 
     /** Removes a node. One that leads hands the lead over first. Returns when a majority has stored that. */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
-        change("remove " + id, progress);
+        unlessRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));
     }
 
     /** Tells the others the new address of a node that has kept its disk. Returns when a majority has stored that. */
     public void move(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
-        MemberRequests.checkAddress(address);
-        change("move " + id + "=" + address, progress);
+        unlessRefused(client.change(new MemberRequest.Move(NodeId.of(id), address), progress));
     }
 
-    /** Asks for a change, in the words of {@link MemberRequests}, until it is done. */
-    void change(String request, Consumer<String> progress) throws RefusedException, InterruptedException {
-        String said = "";
-        NodeId leader = null;
-        while (true) {
-            String answer;
-            NodeId asked = leader;
-            try {
-                answer = leader == null ? askAny(request) : ask(leader, request);
-            } catch (MeshException e) {
-                // the leader may have handed over, or failed
-                leader = null;
-                continue;
-            }
-            String[] words = answer.split(" ", 3);
-            leader = null;
-            switch (words[0]) {
-                case "done" -> {
-                    informed = asked;
-                    return;
-                }
-                case "refused" -> throw new RefusedException(answer.substring("refused ".length()));
-                case "ask" -> {
-                    leader = NodeId.of(Integer.parseInt(words[1]));
-                    known.put(leader, Address.parse(words[2]));
-                }
-                default -> {
-                    String reason = answer.substring(answer.indexOf(' ') + 1);
-                    if (!reason.equals(said)) {
-                        progress.accept(reason);
-                        said = reason;
-                    }
-                    pause();
-                }
-            }
+    private static MemberAnswer unlessRefused(MemberAnswer answer) throws RefusedException {
+        if (answer instanceof MemberAnswer.Refused refused) {
+            throw new RefusedException(refused.reason());
         }
-    }
-
-    private static void pause() throws InterruptedException {
-        LockSupport.parkNanos(PAUSE_NANOS);
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
-        }
-    }
-
-    /** Asks one node after the other until a member answers. One that was removed knows the members. */
-    private String askAny(String question) throws RefusedException, InterruptedException {
-        StringBuilder problems = new StringBuilder();
-        Set<NodeId> asked = new HashSet<>();
-        Deque<NodeId> nodes = new ArrayDeque<>(known.keySet());
-        if (informed != null) {
-            nodes.addFirst(informed);
-        }
-        while (!nodes.isEmpty()) {
-            NodeId node = nodes.remove();
-            if (!asked.add(node)) {
-                continue;
-            }
-            String problem;
-            try {
-                String answer = ask(node, question);
-                if (!answer.startsWith(OUTSIDE)) {
-                    return answer;
-                }
-                problem = "it is no member";
-                for (String member : answer.substring(OUTSIDE.length()).split(",", -1)) {
-                    int equals = member.indexOf('=');
-                    NodeId id = NodeId.of(Integer.parseInt(member.substring(0, equals)));
-                    known.putIfAbsent(id, Address.parse(member.substring(equals + 1)));
-                    nodes.add(id);
-                }
-            } catch (MeshException e) {
-                problem = e.getMessage();
-            }
-            problems.append("; ")
-                    .append(node)
-                    .append(" at ")
-                    .append(known.get(node))
-                    .append(": ")
-                    .append(problem);
-        }
-        throw new RefusedException("no node answers" + problems);
-    }
-
-    private String ask(NodeId node, String question) throws MeshException, InterruptedException {
-        MeshConfig config = new MeshConfig(
-                cluster,
-                Question.ASKER,
-                Address.parse("127.0.0.1:0"),
-                Map.of(node, known.get(node)),
-                1,
-                1,
-                Map.of(),
-                "",
-                List.of(),
-                insecure || credentials.isPresent(),
-                credentials,
-                MeshConfig.Times.DEFAULT);
-        return Question.ask(config, question);
+        return answer;
     }
 }

@@ -4,14 +4,19 @@ import static dev.regente.election.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.security.Authority;
 import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.security.TlsFiles;
 import dev.regente.election.tcp.LoopbackPorts;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +81,16 @@ class MembersIT {
                                         .count()
                                 == 1,
                 () -> running.values().stream().map(Election::explain).toList().toString());
+    }
+
+    /** Waits until all voters acknowledge one leader. */
+    private void awaitVotes() throws Exception {
+        Members members = running.get(1).members();
+        await(() -> {
+            List<String> states =
+                    members.list().stream().map(Members.Member::state).toList();
+            return states.contains("leads, answers") && Collections.frequency(states, "connected") == states.size() - 1;
+        });
     }
 
     private static List<Integer> voters(Members members) throws Exception {
@@ -189,6 +204,103 @@ class MembersIT {
                 .hasMessageContaining("no node answers")
                 .hasMessageContaining("key");
         assertThat(voters(members)).containsExactly(1, 2, 3);
+    }
+
+    @Test
+    void removalThatWouldLoseTheMajorityIsRefusedUnlessForced() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        awaitVotes();
+        running.remove(1).close();
+        awaitLeader();
+        Members members = running.get(3).members();
+        for (int id : new int[] {2, 3}) {
+            assertThatThrownBy(() -> members.remove(id, steps::add))
+                    .hasMessageContaining("[n1] does not answer")
+                    .hasMessageContaining("--force");
+        }
+        assertThat(voters(members)).containsExactly(1, 2, 3);
+
+        int follower = running.get(2).isLeader() ? 3 : 2;
+        members.forced().remove(follower, step -> {
+            try {
+                if (step.endsWith(" leaves")) {
+                    start(1, first);
+                }
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
+            }
+        });
+        assertThat(voters(members)).contains(1).hasSize(2);
+    }
+
+    @Test
+    void numberWithAnotherDiskGetsAVoteOnlyByForceAndThenVotes() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        Members members = running.get(1).members();
+        awaitVotes();
+        members.remove(2, steps::add);
+        running.remove(2).close();
+        Files.move(directory.resolve("n2"), directory.resolve("lost"));
+        start(2, first.replace(address(2), address(2) + "/observer"));
+        assertThatThrownBy(() -> members.add(2, address(2), steps::add)).hasMessageContaining("n2 has another disk");
+        assertThat(voters(members)).containsExactly(1, 3);
+
+        members.forced().add(2, address(2), steps::add);
+        awaitVotes();
+        running.remove(1).close();
+        awaitLeader();
+    }
+
+    /** Nobody calls it, since it has the lowest number, and the others have forgotten its address. */
+    @Test
+    void nodeThatWasRemovedWhileItWasAwayLearnsOfIt() throws Exception {
+        for (int id = 1; id <= 3; id++) {
+            start(id, first);
+        }
+        awaitVotes();
+        running.remove(1).close();
+        running.get(2).members().remove(1, steps::add);
+        for (int id = 2; id <= 3; id++) {
+            running.remove(id).close();
+            start(id, first);
+        }
+        Election removed = start(1, first);
+        removed.members().remove(1, steps::add);
+        Await.awaitExplanation(removed, "no-member-any-more");
+    }
+
+    private Security certificate(Authority authority, int id) throws Exception {
+        TlsFiles files = authority.write(directory, "node" + id, "regente://members/" + id, Duration.ofDays(1));
+        return Security.tls(files.certificate(), files.key(), files.authority());
+    }
+
+    @Test
+    void onlyNamedCertificatesOfNodesThatWereNotRemovedChangeTheMembers() throws Exception {
+        Authority authority = new Authority("ca");
+        Map<Integer, Security> certificates = new TreeMap<>();
+        for (int id : new int[] {1, 2, 3, 9}) {
+            certificates.put(id, certificate(authority, id));
+        }
+        IntFunction<Members> as = id -> Election.builder("members")
+                .node(id)
+                .peers(first)
+                .security(certificates.get(id))
+                .members();
+        for (int id = 1; id <= 3; id++) {
+            ElectionBuilder node = node(id, first).security(certificates.get(id));
+            running.put(id, node.membersChangedBy(2, 9).build().start());
+        }
+        awaitVotes();
+        assertThatThrownBy(() -> as.apply(1).remove(3, steps::add)).hasMessageContaining("only the certificates of");
+        as.apply(2).remove(2, steps::add);
+        assertThatThrownBy(() -> as.apply(2).remove(1, steps::add)).hasMessageContaining("[n2] was removed");
+        as.apply(9).remove(1, steps::add);
+        assertThat(voters(as.apply(2))).containsExactly(3);
+        assertThatThrownBy(() -> node(1, first).membersChangedBy(9).build()).hasMessageContaining("needs certificates");
     }
 
     /** Without a key or certificate, only the name tells one cluster from another. */

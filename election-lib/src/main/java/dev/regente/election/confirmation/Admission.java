@@ -2,6 +2,7 @@ package dev.regente.election.confirmation;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage.Greeting;
 import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
 import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
@@ -92,6 +93,16 @@ final class Admission {
 
     /** Why this voter is mute, or null if it is not. */
     String whyMute() {
+        NodeId shownBy = voter.record().conflicts().staleBy();
+        if (shownBy != null) {
+            return "its disk is stale: it was old or empty at a start, and " + shownBy + " has later members. Only this"
+                    + " node has what it accepted since then, under tokens up to " + voter.promisedTerm()
+                    + ". Save that, move the data directory away, and run node replace";
+        }
+        if (replacing && awaitsMembers()) {
+            return "replaces a lost disk, and its peers list it as " + (node.votes() ? "the only voter" : "an observer")
+                    + ": waits for a call of a member; if none comes, give the present members as its peers. A cluster of one node starts with an empty directory, without replace";
+        }
         if (!isMute()) {
             return null;
         }
@@ -122,13 +133,21 @@ final class Admission {
                 + " knew another one";
     }
 
+    /** Whether the settings name nobody who could accept this disk as a voter, and no running node has named the members yet. */
+    private boolean awaitsMembers() {
+        if (node.votes()) {
+            return node.otherVoters().isEmpty() && !isReturned();
+        }
+        return voter.record().configuration() == null && !follower.isFollowing();
+    }
+
     private List<NodeId> otherVotersExcept(Collection<NodeId> nodes) {
         return node.otherVoters().stream().filter(each -> !nodes.contains(each)).toList();
     }
 
     void start() {
-        replacing = !admitted() && voter.record().disk().replacing();
-        if (replacing) {
+        replacing = !admitted() && (replacing || voter.record().disk().replacing());
+        if (replacing && node.votes()) {
             requestReplacement();
         }
         if (isReturned()) {
@@ -137,6 +156,14 @@ final class Admission {
         }
         admitIfKnown();
         scheduleRetry();
+    }
+
+    /** Continues a replacement with the members that this node has just learned of. */
+    void membersChanged() {
+        // one of the two is set when an observer that replaces a disk, or returned from a copy, turns out to be a voter
+        if (isMute() && replacing != voter.record().disk().replacing()) {
+            replace(forced);
+        }
     }
 
     private void scheduleRetry() {
@@ -150,6 +177,8 @@ final class Admission {
         if (!admitted()) {
             if (replacing) {
                 requestReplacement();
+                // the voter that has not answered may have been removed
+                replaceIfAccepted();
             } else {
                 otherVotersExcept(knowThisDisk).forEach(this::sendGreeting);
             }
@@ -211,7 +240,7 @@ final class Admission {
     }
 
     private void admitIfKnown() {
-        boolean canFormCluster = alsoNew.size() + 1 >= node.quorum();
+        boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && awaitsMembers());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
         if (isMute() && !isReturned() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
@@ -233,7 +262,16 @@ final class Admission {
 
     /** Starts to replace the earlier disk of this node, which is lost for good according to an operator. */
     void replace(boolean force) {
+        if (!node.votes() && !admitted() && !node.started()) {
+            // the settings may be older than the vote of the lost disk
+            replacing = true;
+            forced = force;
+            return;
+        }
         if (!isMute()) {
+            if (!node.started()) {
+                node.explain("nothing-to-replace");
+            }
             node.publish(
                     new ElectionNotice.ReplaceEnded(false, "this disk has a record of its own: nothing to replace"));
             return;
@@ -249,6 +287,24 @@ final class Admission {
     private void requestReplacement() {
         // sent once the record on disk says that this disk replaces a lost one
         otherVotersExcept(accepted.keySet()).forEach(each -> outbox.send(each, new ReplaceRequest()));
+    }
+
+    /**
+     * Learns that the disk of a peer was replaced, from an answer that only an admitted disk gives. This node cannot know that if it
+     * returned from a copy, or knows the peer only by the disk with which it was added.
+     */
+    void learnDiskOf(NodeId from, long identity, ReplaceAccepted answer) {
+        Long known = peers.identity(from);
+        boolean isForThisDisk = answer.toIdentity() == node.identity() && answer.toBoot() == node.boot();
+        if (!replacing || !isForThisDisk || known == null || known == identity) {
+            return;
+        }
+        Configuration members = voter.record().configuration();
+        boolean isAsAdded = members != null
+                && members.member(from).filter(each -> each.identity() == known).isPresent();
+        if (isReturned() || isAsAdded) {
+            replacePeer(from, identity);
+        }
     }
 
     void handleReplaceAccepted(NodeId from, ReplaceAccepted answer) {
@@ -282,6 +338,9 @@ final class Admission {
     }
 
     private void replaceIfAccepted() {
+        if (!isMute() || awaitsMembers()) {
+            return;
+        }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
             // nobody but this node can know what a node alone has promised

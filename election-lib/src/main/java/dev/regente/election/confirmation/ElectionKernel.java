@@ -42,6 +42,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     private final CandidateCheck eligibility;
     private final RoleChanges roles;
     private final HandOffs handOffs;
+    private final Lineage lineage;
     private final PeerMessages messages;
 
     private boolean closed;
@@ -63,7 +64,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         eligibility = new CandidateCheck(node, voter, admission);
         roles = new RoleChanges(node, voter, peers, follower, eligibility, algorithm);
         handOffs = new HandOffs(node, voter, peers, roles);
-        messages = new PeerMessages(node, voter, peers, admission, roles, handOffs);
+        lineage = new Lineage(node, voter, peers, roles);
+        messages = new PeerMessages(node, voter, peers, admission, roles, handOffs, lineage);
     }
 
     private final class AdmissionListener implements Admission.Listener {
@@ -160,12 +162,32 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return roles.members.awaited();
     }
 
+    /** Whether this voter has acknowledged this leader within the timeout. */
+    public boolean isAcknowledgedBy(NodeId peer, long nowNanos) {
+        return roles.leader.hasRecentAck(peer, nowNanos);
+    }
+
+    /** The identity of the disk that is known under this id, also of a node without a vote; 0 if none is. */
+    public long knownDisk(NodeId peer) {
+        return voter.record().disk().peers().identity(peer);
+    }
+
+    /** Whether this disk is stale, so that the node takes no part any more (R15). */
+    public boolean isStale() {
+        return lineage.isStale();
+    }
+
+    /** Whether this peer or this node has another history (R15). Kernels beside the election must then not hear each other. */
+    public boolean ignores(NodeId peer) {
+        return lineage.ignores(peer);
+    }
+
     /** Explains which node leads, or why none does, as this node sees it. */
     public Explanation explainState(long nowNanos) {
         if (voter.hasWriteFailed()) {
             return Explanation.of("halted", "storage", "failed");
         }
-        if (roles.members.isRemoved()) {
+        if (roles.members.isRemoved() && !lineage.isStale()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
         String mute = admission.whyMute();
@@ -251,6 +273,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case STARTED -> {
                 node.markStarted();
                 node.connectedPeers().forEach(messages::sendGreeting);
+                lineage.explainIfStale();
                 admission.start();
                 node.startTimer(Follower.START_GRACE, node.settings().timeoutNanos());
                 roles.endStartGraceIfAllGreeted();
@@ -280,6 +303,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
+        lineage.forget(peer);
         if (node.started()) {
             messages.sendGreeting(peer);
             roles.peerConnected();
@@ -290,6 +314,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
+        lineage.forget(peer);
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");
         }
@@ -352,6 +377,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (ask instanceof ElectionAsk.ChangeMembers change) {
             String refused = roles.members.change(change.members());
             node.publish(new ElectionNotice.ChangeEnded(refused == null ? "" : refused));
+        } else if (ask instanceof ElectionAsk.TellMembers tell) {
+            if (node.started() && !lineage.isStale()) {
+                roles.members.tell(tell.peer());
+            }
+        } else if (ask instanceof ElectionAsk.NewCluster) {
+            lineage.markRestored();
         } else if (ask instanceof ElectionAsk.Close) {
             handOffs.close();
             closed = true;
@@ -415,6 +446,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("voter", voter::fields);
         state.part("handOffs", handOffs::fields);
         roles.fields(state);
+        lineage.fields(state);
         // saved only after a change, so that recorded runs keep their fingerprints
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::fields);

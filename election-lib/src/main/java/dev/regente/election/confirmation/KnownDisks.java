@@ -36,6 +36,11 @@ public final class KnownDisks {
         return place < 0 ? 0 : identities[place];
     }
 
+    /** The nodes whose disks are known. */
+    List<NodeId> nodes() {
+        return Arrays.stream(nodes).mapToObj(number -> NodeId.of((int) number)).toList();
+    }
+
     /** Whether the disk of this node is known. */
     boolean has(NodeId node) {
         return Arrays.binarySearch(nodes, node.number()) >= 0;

@@ -184,8 +184,12 @@ final class Leader {
 
     /** Whether this voter answered within the timeout. */
     boolean hasRecentAck(NodeId id) {
+        return hasRecentAck(id, node.now());
+    }
+
+    boolean hasRecentAck(NodeId id, long nowNanos) {
         Long stamp = acks.get(id);
-        return stamp != null && node.now() - stamp < node.settings().timeoutNanos();
+        return stamp != null && nowNanos - stamp < node.settings().timeoutNanos();
     }
 
     /** Whether this voter has acknowledged the last won term. */

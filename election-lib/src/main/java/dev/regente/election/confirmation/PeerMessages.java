@@ -33,24 +33,39 @@ final class PeerMessages {
     private final Admission admission;
     private final RoleChanges roles;
     private final HandOffs handOffs;
+    private final Lineage lineage;
 
-    PeerMessages(LocalNode node, Voter voter, Peers peers, Admission admission, RoleChanges roles, HandOffs handOffs) {
+    PeerMessages(
+            LocalNode node,
+            Voter voter,
+            Peers peers,
+            Admission admission,
+            RoleChanges roles,
+            HandOffs handOffs,
+            Lineage lineage) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
         this.admission = admission;
         this.roles = roles;
         this.handOffs = handOffs;
+        this.lineage = lineage;
     }
 
     void handle(NodeId from, ElectionMessage message) {
+        if (!lineage.accepts(from, message)) {
+            return;
+        }
         if (!node.started()) {
             node.explain("ignored-while-starting", "from", from);
             return;
         }
         Body body = message.body();
         if (body instanceof NewMembers news) {
-            roles.changeMembers(news.members());
+            if (lineage.mayAdopt(from, message)) {
+                roles.changeMembers(news.members());
+                admission.membersChanged();
+            }
             return;
         }
         int newer = message.configuration().compareTo(roles.members.id());
@@ -62,6 +77,9 @@ final class PeerMessages {
         if (body instanceof ReplaceRequest) {
             admission.handleReplaceRequest(from, message.boot(), message.identity());
             return;
+        }
+        if (body instanceof ReplaceAccepted accepted) {
+            admission.learnDiskOf(from, message.identity(), accepted);
         }
         boolean isNewBoot = message.boot() > peers.boot(from);
         if (!peers.acceptSender(from, message)) {
@@ -180,6 +198,9 @@ final class PeerMessages {
 
     /** Sends the first message to a peer; a leader also sends a heartbeat. */
     void sendGreeting(NodeId peer) {
+        if (lineage.isStale()) {
+            return;
+        }
         admission.sendGreeting(peer);
         if (roles.leader.isSendingHeartbeats()) {
             roles.leader.sendHeartbeat(peer);

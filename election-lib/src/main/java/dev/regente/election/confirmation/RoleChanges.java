@@ -34,7 +34,7 @@ final class RoleChanges implements Nominator.Confirmation {
     final Follower follower;
     final Candidate candidate;
     final Leader leader;
-    final Members members;
+    final Reconfiguration members;
     final PreChecks preChecks;
     final PrincipalReturn principalReturn;
     final FlapDamping damping;
@@ -59,7 +59,7 @@ final class RoleChanges implements Nominator.Confirmation {
         this.follower = follower;
         this.candidate = new Candidate(node, voter);
         this.leader = new Leader(node, voter, peers);
-        this.members = new Members(node, voter, peers, leader, eligibility::requestGreeting);
+        this.members = new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting);
         this.preChecks = new PreChecks(node, voter, follower, leader);
         this.principalReturn = new PrincipalReturn(node, follower);
         this.damping = new FlapDamping(node);

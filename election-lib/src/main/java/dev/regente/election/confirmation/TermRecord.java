@@ -3,6 +3,8 @@ package dev.regente.election.confirmation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.protocol.Configuration;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaseNanos the longest barrier, not lease, that this voter may have given and forgotten (rule R5)
  * @param disk the disk that holds the record
  * @param configuration the newest configuration (rule R14); null for that of the settings
+ * @param conflicts what nodes of another history have shown (rule R15)
  */
 public record TermRecord(
         long promisedTerm,
@@ -23,7 +26,8 @@ public record TermRecord(
         NodeId ackedLeader,
         long leaseNanos,
         Disk disk,
-        @Nullable Configuration configuration) {
+        @Nullable Configuration configuration,
+        Conflicts conflicts) {
 
     /** The name of the store for these records; it keeps only the last one. */
     public static final String STORE = "term";
@@ -84,7 +88,14 @@ public record TermRecord(
     /** The record of a node that never promised anything. */
     static TermRecord empty(NodeId self, long identity) {
         return new TermRecord(
-                0, null, 0, null, 0, new Disk(self, identity, 0, KnownDisks.NONE, false, false, 0, false), null);
+                0,
+                null,
+                0,
+                null,
+                0,
+                new Disk(self, identity, 0, KnownDisks.NONE, false, false, 0, false),
+                null,
+                Conflicts.NONE);
     }
 
     /** How many times the node has started. */
@@ -92,14 +103,27 @@ public record TermRecord(
         return disk.boot;
     }
 
+    /** The numbers that were members and are none now. The known disks stand in for a history that release 0.3 did not keep. */
+    public Set<NodeId> removedMembers() {
+        Set<NodeId> removed = new TreeSet<>();
+        if (configuration != null) {
+            removed.addAll(configuration.history().removed());
+            removed.addAll(disk.peers.nodes());
+            removed.add(disk.self);
+            configuration.members().forEach(each -> removed.remove(each.id()));
+        }
+        return removed;
+    }
+
     TermRecord afterBoot(long barrierNanos) {
         long longest = Math.max(leaseNanos, barrierNanos);
         return new TermRecord(
-                promisedTerm, promisedTo, ackedTerm, ackedLeader, longest, disk.afterBoot(), configuration);
+                promisedTerm, promisedTo, ackedTerm, ackedLeader, longest, disk.afterBoot(), configuration, conflicts);
     }
 
     TermRecord with(Disk other) {
-        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, other, configuration);
+        return new TermRecord(
+                promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, other, configuration, conflicts);
     }
 
     /**
@@ -108,22 +132,28 @@ public record TermRecord(
      * @param barrierNanos the longest barrier that can still be in force here
      */
     TermRecord withAck(long term, NodeId leader, long barrierNanos) {
-        return new TermRecord(term, leader, term, leader, barrierNanos, disk, configuration);
+        return new TermRecord(term, leader, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
     /** Adds the acknowledgement of a leader, but no promise: only if the rule {@code ACK_RAISES_PROMISE} is off. */
     TermRecord withAckOnly(long term, NodeId leader, long barrierNanos) {
-        return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration);
+        return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
     /** Admits a new disk in the place of a lost one. It promises no term up to the highest that the others have promised. */
     TermRecord replacingLostDisk(long term, long barrierNanos) {
-        return new TermRecord(term, null, 0, null, barrierNanos, disk.admit(), configuration);
+        // a disk that has replaced a lost one belongs to the cluster that has accepted it
+        Conflicts kept = disk.returned ? conflicts : Conflicts.NONE;
+        return new TermRecord(term, null, 0, null, barrierNanos, disk.admit(), configuration, kept);
     }
 
     /** Replaces the configuration. */
     TermRecord with(Configuration newer) {
-        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, newer);
+        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, newer, conflicts);
+    }
+
+    TermRecord with(Conflicts found) {
+        return new TermRecord(promisedTerm, promisedTo, ackedTerm, ackedLeader, leaseNanos, disk, configuration, found);
     }
 
     /** Returns this record as plain data. */
@@ -143,6 +173,7 @@ public record TermRecord(
         rec = disk.replacing ? rec.with("replacing", true) : rec;
         rec = disk.copy != 0 ? rec.with("copy", disk.copy) : rec;
         rec = disk.returned ? rec.with("returned", true) : rec;
+        rec = conflicts.equals(Conflicts.NONE) ? rec : rec.with("conflicts", conflicts.toValue());
         return configuration == null ? rec : rec.with("configuration", configuration.toValue());
     }
 
@@ -174,6 +205,7 @@ public record TermRecord(
                         rec.has("replacing") && rec.flag("replacing"),
                         rec.has("copy") ? rec.num("copy") : 0,
                         rec.has("returned") && rec.flag("returned")),
-                rec.has("configuration") ? Configuration.fromValue((Value.Rec) rec.get("configuration")) : null);
+                rec.has("configuration") ? Configuration.fromValue((Value.Rec) rec.get("configuration")) : null,
+                rec.has("conflicts") ? Conflicts.fromValue(rec.rec("conflicts")) : Conflicts.NONE);
     }
 }

@@ -302,6 +302,12 @@ final class Voter {
         return outbox.write(record, Next.NOTHING);
     }
 
+    /** R15: stores what nodes of another history have shown. */
+    void storeConflicts(Conflicts conflicts) {
+        record = record.with(conflicts);
+        outbox.write(record, Next.NOTHING);
+    }
+
     private long write(TermRecord.Disk disk) {
         record = record.with(disk);
         return outbox.write(record, Next.NOTHING);

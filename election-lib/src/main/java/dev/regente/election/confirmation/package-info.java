@@ -1,6 +1,6 @@
 /**
  * Quorum confirmation: a nominee becomes leader only by durable promises of a majority, and at level {@code leased} stays
- * leader only while its lease runs. Rules R1 to R13 of {@code docs/protocol/confirmation.md}. No clocks, threads or I/O.
+ * leader only while its lease runs. Rules R1 to R15 of {@code docs/protocol/confirmation.md}. No clocks, threads or I/O.
  *
  * <p>{@link dev.regente.election.confirmation.ElectionKernel} receives the events, and {@link
  * dev.regente.election.confirmation.PeerMessages} the messages. Each role has its own state and does not know the others:
@@ -17,6 +17,7 @@
  * one job each: {@link dev.regente.election.confirmation.PreChecks} (R9), {@link dev.regente.election.confirmation.HandOffs}
  * (R8), {@link dev.regente.election.confirmation.PrincipalReturn} and {@link dev.regente.election.confirmation.FlapDamping} (R10),
  * {@link dev.regente.election.confirmation.CandidateCheck}, and {@link dev.regente.election.confirmation.Admission} with {@link
- * dev.regente.election.confirmation.Peers} (R13).
+ * dev.regente.election.confirmation.Peers} (R13), {@link dev.regente.election.confirmation.Reconfiguration} (R14) and {@link
+ * dev.regente.election.confirmation.Lineage} (R15).
  */
 package dev.regente.election.confirmation;

@@ -4,10 +4,15 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Roster.Role;
 import dev.regente.election.kernel.Value;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The members of a cluster since a leader has changed them (rule R14). Before the first change they are those of the settings.
@@ -15,8 +20,9 @@ import java.util.TreeSet;
  * @param term the term of the leader that set this configuration
  * @param version grows by one with each change
  * @param members in the order of a ring
+ * @param history what came before
  */
-public record Configuration(long term, long version, List<Member> members) {
+public record Configuration(long term, long version, List<Member> members, History history) {
     /** The most members. */
     public static final int MOST_MEMBERS = 64;
     /** The longest address of a member. */
@@ -30,6 +36,11 @@ public record Configuration(long term, long version, List<Member> members) {
             throw new IllegalArgumentException("version " + version + " with " + members.size() + " members");
         }
         roster(members); // refuses a repeated id too
+    }
+
+    /** Creates a configuration of which no history is known. */
+    public Configuration(long term, long version, List<Member> members) {
+        this(term, version, members, History.NONE);
     }
 
     /**
@@ -57,6 +68,11 @@ public record Configuration(long term, long version, List<Member> members) {
         /** The configuration of the settings. */
         public static final Id FIRST = new Id(0, 0);
 
+        /** How many changes have led to it. The first one only stores the members of the settings, as version 0. */
+        public long changes() {
+            return equals(FIRST) ? 0 : version + 1;
+        }
+
         @Override
         public int compareTo(Id other) {
             return term == other.term ? Long.compare(version, other.version) : Long.compare(term, other.term);
@@ -68,10 +84,64 @@ public record Configuration(long term, long version, List<Member> members) {
         return new Id(term, version);
     }
 
+    /** Returns these members in the term of a new leader. */
+    public Configuration inTerm(long newTerm) {
+        return new Configuration(newTerm, version, members, history);
+    }
+
+    /** Returns these members with another history. */
+    public Configuration with(History other) {
+        return new Configuration(term, version, members, other);
+    }
+
+    /**
+     * Returns the next version.
+     *
+     * @param earlier numbers that were members at some time, and may be missing in the history
+     */
+    public Configuration next(long leadTerm, List<Member> changed, Collection<NodeId> earlier) {
+        List<NodeId> known = new ArrayList<>(earlier);
+        known.addAll(ids(members));
+        return new Configuration(leadTerm, version + 1, changed, history.then(ownStep(), known, ids(changed)));
+    }
+
+    private static List<NodeId> ids(List<Member> members) {
+        return members.stream().map(Member::id).toList();
+    }
+
+    /** The member with this id; empty if there is none. */
+    public Optional<Member> member(NodeId id) {
+        return members.stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+
+    /** This version or an earlier one; null if it is not known. */
+    History.@Nullable Step step(long ofVersion) {
+        long back = version - ofVersion;
+        List<History.Step> steps = history.steps();
+        if (back == 0) {
+            return ownStep();
+        }
+        return back < 0 || back > steps.size() ? null : steps.get(steps.size() - (int) back);
+    }
+
+    /** The digest is stored and sent, so its formula must not change. */
+    private History.Step ownStep() {
+        StringBuilder text = new StringBuilder();
+        for (Member each : members) {
+            text.append(each.id().number() + " " + each.role().name() + " " + each.address() + " " + each.identity());
+            text.append('\n');
+        }
+        CRC32C digest = new CRC32C();
+        digest.update(text.toString().getBytes(StandardCharsets.UTF_8));
+        Set<NodeId> voters = voters();
+        return new History.Step(
+                (int) digest.getValue(), voters.size() == 1 ? voters.iterator().next() : null);
+    }
+
     /** The members as a node sees them. One that does not belong to them any more observes. */
     public Roster roster(NodeId self) {
         List<Member> all = new ArrayList<>(members);
-        if (members.stream().noneMatch(each -> each.id().equals(self))) {
+        if (member(self).isEmpty()) {
             all.add(new Member(self, Role.OBSERVER, 0, "", 0));
         }
         return roster(all);
@@ -98,7 +168,7 @@ public record Configuration(long term, long version, List<Member> members) {
 
     /** Returns this configuration as plain data. */
     public Value.Rec toValue() {
-        return Value.rec("configuration")
+        Value.Rec rec = Value.rec("configuration")
                 .with("term", term)
                 .with("version", version)
                 .with("members", Value.seq(members, each -> Value.rec("member")
@@ -107,6 +177,7 @@ public record Configuration(long term, long version, List<Member> members) {
                         .with("priority", each.priority())
                         .with("address", each.address())
                         .with("identity", each.identity())));
+        return history.equals(History.NONE) ? rec : rec.with("history", history.toValue());
     }
 
     /** Reads a configuration from the plain data of {@link #toValue}. */
@@ -121,6 +192,13 @@ public record Configuration(long term, long version, List<Member> members) {
                     member.text("address"),
                     member.num("identity")));
         }
-        return new Configuration(rec.num("term"), rec.num("version"), members);
+        History history = rec.has("history") ? History.fromValue(rec.rec("history")) : History.NONE;
+        return new Configuration(rec.num("term"), rec.num("version"), members, history);
+    }
+
+    /** Without the history, which would fill the lines of a trace. */
+    @Override
+    public String toString() {
+        return "Configuration[term=" + term + ", version=" + version + ", members=" + members + "]";
     }
 }

@@ -60,9 +60,16 @@ public sealed interface ElectionAsk extends Ask {
     /**
      * Changes the members, if this node leads. Answered by {@link ElectionNotice.ChangeEnded}.
      *
-     * @param members all members after the change; before the first change, first the present ones with their addresses
+     * @param members all members after the change; before the first change, first the present ones with their addresses. A new
+     *     voter without an identity gets that of the disk that the leader knows
      */
     record ChangeMembers(List<Configuration.Member> members) implements ElectionAsk {}
+
+    /** Sends the members to a peer that has just connected, so that it can compare them before anything else arrives (rule R15). */
+    record TellMembers(NodeId peer) implements ElectionAsk {}
+
+    /** Says, before the first message, that this node has begun a new cluster from a backup (rule R15). */
+    record NewCluster() implements ElectionAsk {}
 
     /** Ends this node's part in the election, and releases its lead. No further event follows. */
     record Close() implements ElectionAsk {}

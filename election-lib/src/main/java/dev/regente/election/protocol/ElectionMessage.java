@@ -40,6 +40,16 @@ public record ElectionMessage(long identity, int boot, Body content) {
         return content instanceof Marked marked ? marked.configuration() : Configuration.Id.FIRST;
     }
 
+    /** Returns this message as release 0.3 understands it. */
+    public ElectionMessage withoutHistory() {
+        if (!(body() instanceof NewMembers news)) {
+            return this;
+        }
+        Body plain = news.withoutHistory();
+        return new ElectionMessage(
+                identity, boot, content instanceof Marked ? new Marked(configuration(), plain) : plain);
+    }
+
     /** The content of a message. Answers repeat the {@code boot} of the request; answers to another boot are ignored. */
     public sealed interface Body {
         /** The name of this kind in traces and statistics: that of the textbooks, if there is one. */
@@ -95,8 +105,22 @@ public record ElectionMessage(long identity, int boot, Body content) {
         }
     }
 
-    /** Tells a node of a newer configuration than it has. */
-    public record NewMembers(Configuration members) implements Body {}
+    /**
+     * Tells a node of the sender's configuration.
+     *
+     * @param knownDisk the identity under which the sender knows the receiver; 0 if there is none, or the sender does not say
+     */
+    public record NewMembers(Configuration members, long knownDisk) implements Body {
+        /** Returns what release 0.3 understands of it. */
+        public NewMembers withoutHistory() {
+            return new NewMembers(members.with(History.NONE), 0);
+        }
+
+        @Override
+        public String toString() {
+            return "NewMembers[members=" + members + "]";
+        }
+    }
 
     /**
      * Shows that a leader has given up this term for good, whether it was active or only won. Ends exactly the barriers for

@@ -1,7 +1,7 @@
 package dev.regente.election.protocol;
 
 /**
- * The parts of the rules R1 to R14 of {@code docs/protocol/confirmation.md} that tests and labs can switch off, to show what
+ * The parts of the rules R1 to R15 of {@code docs/protocol/confirmation.md} that tests and labs can switch off, to show what
  * breaks without them. The public API has no such switch.
  */
 public enum Rule {
@@ -75,7 +75,9 @@ public enum Rule {
     /** R14: a new leader gives the members its own term. */
     MEMBERS_TAKE_TERM(14),
     /** R14: a voter promises no term to a candidate that has older members. */
-    NO_VOTE_FOR_OLDER_MEMBERS(14);
+    NO_VOTE_FOR_OLDER_MEMBERS(14),
+    /** R15: nobody adopts members that cannot descend from its own, and a node whose disk has forgotten a change stops. */
+    MEMBERS_DESCEND(15);
 
     private final int number;
 
@@ -83,7 +85,7 @@ public enum Rule {
         this.number = number;
     }
 
-    /** The number of its rule, 1 to 14. */
+    /** The number of its rule, 1 to 15. */
     public int number() {
         return number;
     }

@@ -146,6 +146,9 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
 
     @Override
     public void received(NodeId from, byte[] payload) {
+        if (node.isCutOff(this, from)) {
+            return;
+        }
         M message;
         try {
             message = setup.codec().decode(payload);
@@ -199,7 +202,18 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     void sendToPeer(NodeId to, M message) {
-        node.mesh.send(to, channel, setup.codec().encode(message));
+        if (!node.isCutOff(this, to)) {
+            node.mesh.send(to, channel, setup.codec().encode(understoodBy(to, message)));
+        }
+    }
+
+    @SuppressWarnings("unchecked") // it returns a message of the type that it gets
+    private M understoodBy(NodeId peer, M message) {
+        return message instanceof ElectionMessage it
+                        && it.body() instanceof ElectionMessage.NewMembers
+                        && !node.mesh.hasChannel(peer, NodeLoop.HISTORY)
+                ? (M) it.withoutHistory()
+                : message;
     }
 
     /** Passes a request on to the thread of the register, and its answer back. */

@@ -7,6 +7,7 @@ import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.storage.Store;
+import dev.regente.election.tcp.Question;
 import java.util.Map;
 
 /**
@@ -46,7 +47,7 @@ public record KernelSetup<M>(
         default void connected(NodeId peer, String profile) {}
 
         /** Answers a question of an operator; empty if it is none for this kernel. */
-        default String asked(String question) {
+        default String asked(String question, Question.Asker asker) {
             return "";
         }
 

@@ -95,6 +95,8 @@ public final class NodeLoop {
     private final Owner owner;
     /** A channel without messages: who has it can follow a change of the members. */
     private static final String MEMBERS = "regente-members";
+    /** A channel without messages: who has it understands the history of the members. */
+    static final String HISTORY = "regente-history";
 
     private final NodeEnd end;
     private final Set<Runnable> endTasks = ConcurrentHashMap.newKeySet();
@@ -118,6 +120,7 @@ public final class NodeLoop {
         }
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
+        channels.add(HISTORY);
         // the system may have chosen the port, and the peers know it by now
         MeshConfig samePort = failed == null ? config : config.withPort(failed.port());
         Membership membership = owner.membership();
@@ -242,6 +245,21 @@ public final class NodeLoop {
     /** Returns the connected nodes whose version cannot follow a change of the members. On the loop. */
     public List<NodeId> cannotFollow() {
         return node.mesh.connectedWithout(MEMBERS);
+    }
+
+    /** Whether this connected peer compares the history of the members with its own. On the loop. */
+    public boolean comparesHistory(NodeId peer) {
+        return node.mesh.hasChannel(peer, HISTORY);
+    }
+
+    /** Returns the identity of the disk with which this peer is connected; 0 if it is not connected. On the loop. */
+    public long connectedDisk(NodeId peer) {
+        return node.mesh.connectedDisk(peer);
+    }
+
+    /** Lets this node call every peer that it misses, as one whose members can change must. Call it before the start. */
+    public void callAllPeers() {
+        node.mesh.callAllPeers();
     }
 
     /** Runs a task on the loop. Returns false if the node is not running. */

@@ -7,6 +7,7 @@ import dev.regente.election.register.Membership;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.OwnAddress;
+import dev.regente.election.tcp.Question;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -135,6 +136,20 @@ final class RunningNode implements Mesh.Listener {
 
     // --- the network
 
+    /** Whether this kernel runs beside an election that has found the peer, or this node, to have another history (rule R15). */
+    boolean isCutOff(KernelHost<?> kernel, NodeId peer) {
+        if (kernel.setup().election() != null) {
+            return false;
+        }
+        for (KernelHost<?> host : hosts) {
+            ElectionKernel election = host.setup().election();
+            if (election != null && election.ignores(peer)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns KNOWN if any election has recorded this disk, else STRANGE if one has recorded another disk, else FIRST. */
     @Override
     public Mesh.Disk disk(NodeId peer, long identity) {
@@ -172,9 +187,9 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
-    public String asked(String question) {
+    public String asked(String question, Question.Asker asker) {
         for (KernelHost<?> host : List.copyOf(hosts())) {
-            String answer = isRunning() ? host.setup().listener().asked(question) : "";
+            String answer = isRunning() ? host.setup().listener().asked(question, asker) : "";
             if (!answer.isEmpty()) {
                 return answer;
             }

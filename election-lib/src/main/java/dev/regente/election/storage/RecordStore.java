@@ -8,7 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +60,18 @@ public final class RecordStore implements Store {
     /** Opens a store and reads its record. */
     static RecordStore open(Path file) throws StorageException {
         return fromChannel(file, DataDirectory.openStore(file));
+    }
+
+    /** Reads the record of a store that a running node may have open, and changes nothing. Returns no record if there is none. */
+    public static List<Value> peek(Path file) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            RecordStore store = new RecordStore(file, channel);
+            return Stream.of(store.read(0), store.read(1))
+                    .filter(Objects::nonNull)
+                    .max(Comparator.comparingLong(Slot::sequence))
+                    .map(Slot::records)
+                    .orElse(List.of());
+        }
     }
 
     /** Reads a store from an open file, which the store will close. */

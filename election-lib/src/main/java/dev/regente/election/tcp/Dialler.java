@@ -11,7 +11,7 @@ import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.UnsupportedAddressTypeException;
 import java.util.random.RandomGenerator;
 
-/** Connects to the peers with lower ids, and retries until it succeeds. Used on the event loop only. */
+/** Connects to peers, and retries those with lower ids until it succeeds. Used on the event loop only. */
 final class Dialler {
     private final Mesh mesh;
     private final RandomGenerator random;
@@ -127,7 +127,7 @@ final class Dialler {
 
     /** Stores the reason, and schedules a retry if this node is the one that dials. */
     void retryLater(Peer peer, String reason) {
-        peer.problem = reason;
+        peer.problem = peer.keepsProblem ? peer.problem : reason;
         if (!paused && !peer.isForgotten && peer.redial != null) {
             peer.redial.start(peer.nextBackOff(random));
         }

@@ -68,7 +68,7 @@ public final class Mesh {
         void linkDown(NodeId peer);
 
         /** Answers a question of somebody who has proven to belong to the cluster; empty if nobody here can. */
-        default String asked(String question) {
+        default String asked(String question, Question.Asker asker) {
             return "";
         }
 
@@ -229,6 +229,7 @@ public final class Mesh {
             }
         }
         peers.tidy();
+        peers.callMissing();
         keyring.tick();
         ticker.start(config.times().tickNanos());
     }
@@ -256,6 +257,26 @@ public final class Mesh {
         }
     }
 
+    /**
+     * Lets this node also call a missing peer with a higher id. Once members can change, that peer may not know this node: it has an old
+     * disk, or has removed this node.
+     */
+    public void callAllPeers() {
+        peers.callAll();
+    }
+
+    /** Whether this peer is connected and has this channel. */
+    public boolean hasChannel(NodeId id, String channel) {
+        Peer peer = peers.find(id);
+        return peer != null && peer.link != null && peer.link.hello().channels().contains(channel);
+    }
+
+    /** Returns the identity of the disk with which this peer is connected; 0 if it is not connected. */
+    public long connectedDisk(NodeId id) {
+        Peer peer = peers.find(id);
+        return peer == null || peer.link == null ? 0 : peer.link.hello().identity();
+    }
+
     /** Returns the connected peers that do not have this channel. */
     public List<NodeId> connectedWithout(String channel) {
         return peers.all().stream()
@@ -272,7 +293,11 @@ public final class Mesh {
             refuse(link, Question.ASKER, refusal);
             return;
         }
-        link.send(Frames.CONTROL, Control.answer(listener.asked(question)));
+        Set<NodeId> certified = link.authentication().tls() == null
+                ? Set.of()
+                : link.authentication().provenNodes();
+        String host = link.remote().replaceAll("^/|:[0-9]+$", "");
+        link.send(Frames.CONTROL, Control.answer(listener.asked(question, new Question.Asker(certified, host))));
         link.closeGracefully();
     }
 
@@ -397,7 +422,7 @@ public final class Mesh {
     }
 
     void handleHello(Link link, Hello hello) {
-        if (!link.dialled() && peers.isDialling(hello.from())) {
+        if (!link.dialled() && peers.isCalledByThisNode(hello)) {
             // both have just found each other: one connection is enough
             closeLink(link, "this node is connecting to it already");
             return;

@@ -32,11 +32,17 @@ final class Peer {
 
     boolean resolving;
 
+    /** For how many ticks there has been no connection, up to a limit. */
+    int missingTicks;
+
     /** Counts attempts, so that the addresses of a name are tried in turn. */
     int attempts;
 
     /** Why there is no connection, in a few words. */
     String problem = "not connected yet";
+
+    /** Whether a failed call leaves {@link #problem} as it is, because the peer should call and accepts no call. */
+    boolean keepsProblem;
 
     /** The last refusal that was logged. It is logged again only after a successful connection. */
     String loggedRefusal;
@@ -65,6 +71,7 @@ final class Peer {
         attempt = attempt == established ? null : attempt;
         backOffNanos = FIRST_BACK_OFF_NANOS;
         loggedRefusal = null;
+        keepsProblem = false;
     }
 
     /** Remembers a process of this peer that was replaced by another one, so that it cannot connect again. */

@@ -1,6 +1,7 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.wire.Hello;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,13 @@ final class PeerList {
     /** The most peers on a list that changes. Configured lists are as short. */
     private static final int MOST = 64;
 
+    /** A peer with a higher id has this many ticks to call before it is called. */
+    private static final int TICKS_BEFORE_CALL = 2;
+
     private final Mesh mesh;
     private final Map<NodeId, Peer> byId = new TreeMap<>();
     private boolean isChanging;
+    private boolean callsAll;
     /** The last list; empty if the peers are those of the configuration. */
     private Map<NodeId, Address> list = Map.of();
 
@@ -80,6 +85,21 @@ final class PeerList {
         }
     }
 
+    void callAll() {
+        callsAll = true;
+    }
+
+    /** Calls the missing peers that should call this node. Called with each tick. */
+    void callMissing() {
+        for (Peer peer : List.copyOf(byId.values())) {
+            peer.missingTicks = peer.link == null ? Math.min(peer.missingTicks + 1, TICKS_BEFORE_CALL) : 0;
+            if (callsAll && peer.redial == null && peer.missingTicks == TICKS_BEFORE_CALL) {
+                peer.keepsProblem = !isChanging;
+                mesh.dialler().dial(peer);
+            }
+        }
+    }
+
     private void forget(Peer peer) {
         peer.isForgotten = true;
         if (peer.redial != null) {
@@ -90,10 +110,19 @@ final class PeerList {
         }
     }
 
-    /** Whether this node, whose id is the higher one, connects to that peer at this moment. */
-    boolean isDialling(NodeId id) {
-        Peer peer = byId.get(id);
-        return isChanging && peer != null && peer.redial != null && peer.attempt != null;
+    /** Whether the call of this peer is not needed, because this node has the higher id and makes the connection. */
+    boolean isCalledByThisNode(Hello caller) {
+        Peer peer = find(caller.from());
+        if (peer == null || peer.redial == null) {
+            return false;
+        }
+        if (callsAll && !isChanging && !Greeting.hasChangedMembers(caller)) {
+            // it only looks whether the members were changed
+            return true;
+        }
+        // both have called at once, and the call of this node was the quicker one
+        boolean isConnected = peer.link != null && peer.link.hello().session() == caller.session();
+        return (callsAll && isConnected) || ((isChanging || callsAll) && peer.attempt != null);
     }
 
     /** Returns the peer that has called. One that has proven the shared key may be missing on the list. */

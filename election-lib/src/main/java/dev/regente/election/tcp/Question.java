@@ -5,6 +5,7 @@ import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CredentialException;
 import java.io.IOException;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,6 +19,19 @@ public final class Question implements Mesh.Listener, EventLoop.Owner {
 
     private static final long CHECK_NANOS = 10_000_000;
     private static final long MOST_SECONDS = 4;
+
+    /**
+     * Who asks.
+     *
+     * @param certified the nodes that its certificate names; empty without certificates
+     * @param host where the connection comes from
+     */
+    public record Asker(Set<NodeId> certified, String host) {
+        @Override
+        public String toString() {
+            return (certified.isEmpty() ? "somebody" : "the certificate of " + certified) + " at " + host;
+        }
+    }
 
     private final String text;
     private final CompletableFuture<String> answer = new CompletableFuture<>();

@@ -41,6 +41,7 @@ import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
+import dev.regente.election.protocol.History;
 import dev.regente.election.protocol.RegisterRow;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +78,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static final int INTRODUCTION = 28;
     private static final int MARKED = 29;
     private static final int NEW_MEMBERS = 30;
+    private static final int MEMBERS_WITH_HISTORY = 31;
     private static final List<RingMessage.Kind> KINDS =
             List.of(RingMessage.Kind.ELECTION, RingMessage.Kind.COORDINATOR, RingMessage.Kind.ELECTED);
     private static final List<Roster.Role> ROLES =
@@ -187,8 +189,13 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
                     .unsigned(it.configuration().version());
             write(it.body(), out);
         } else if (body instanceof NewMembers it) {
-            out.u8(NEW_MEMBERS);
+            boolean isPlain = it.equals(it.withoutHistory());
+            out.u8(isPlain ? NEW_MEMBERS : MEMBERS_WITH_HISTORY);
             configuration(it.members(), out);
+            if (!isPlain) {
+                history(it.members().history(), out);
+                out.fixed64(it.knownDisk());
+            }
         } else {
             throw new IllegalStateException("a message without a binary form: " + body.type());
         }
@@ -240,7 +247,8 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             case RELEASES_ROW -> new ReleasesRow(row(in), in.node());
             case INTRODUCTION -> new Introduction(priority(in), in.flag(), term(in));
             case MARKED -> new Marked(new Configuration.Id(term(in), term(in)), unmarked(in));
-            case NEW_MEMBERS -> new NewMembers(configuration(in));
+            case NEW_MEMBERS -> new NewMembers(configuration(in), 0);
+            case MEMBERS_WITH_HISTORY -> new NewMembers(configuration(in).with(history(in)), in.fixed64());
             default -> throw new MalformedMessage("a message of the unknown kind " + kind);
         };
     }
@@ -279,6 +287,20 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         } catch (IllegalArgumentException e) {
             throw new MalformedMessage(e.getMessage());
         }
+    }
+
+    private static void history(History history, ByteWriter out) {
+        out.unsigned(history.steps().size());
+        history.steps().forEach(step -> out.signed(step.digest()).node(step.soleVoter()));
+        nodes(history.removed(), out);
+    }
+
+    private static History history(ByteReader in) throws MalformedMessage {
+        List<History.Step> steps = new ArrayList<>();
+        for (int left = in.upTo(History.MOST_STEPS); left > 0; left--) {
+            steps.add(new History.Step((int) in.signed(), in.node()));
+        }
+        return new History(steps, nodes(in));
     }
 
     private static void release(Release release, ByteWriter out) {

@@ -25,7 +25,7 @@ class SpecTest {
     @Test
     void modelUsesRuleNamesOfKernel() throws IOException {
         assertThat(rulesOf("Election.tla")).hasSizeGreaterThan(10).isSubsetOf(names(Rule.values()));
-        assertThat(rulesOf("Members.tla")).hasSize(4).isSubsetOf(names(Rule.values()));
+        assertThat(rulesOf("Members.tla")).hasSize(5).isSubsetOf(names(Rule.values()));
         assertThat(rulesOf("Register.tla")).hasSizeGreaterThan(5).isSubsetOf(names(RegisterRule.values()));
     }
 

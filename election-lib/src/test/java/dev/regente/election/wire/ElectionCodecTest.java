@@ -11,6 +11,7 @@ import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.RingMessage;
+import dev.regente.election.protocol.History;
 import dev.regente.election.protocol.RegisterRow;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -102,9 +103,15 @@ class ElectionCodecTest {
                         new Configuration.Member(NodeId.of(1), Roster.Role.VOTER, 0, "a:1", 0),
                         new Configuration.Member(NodeId.of(4), Roster.Role.OBSERVER, -1, "b:2", 5)));
         samples.put(
-                new ElectionMessage.NewMembers(members),
+                new ElectionMessage.NewMembers(members, 0),
                 "1e" + "07" + "02" + "02" + "01" + "00" + "00" + "03613a31" + "00".repeat(8) + "04" + "02" + "01"
                         + "03623a32" + "0000000000000005");
+        History history = new History(List.of(new History.Step(-2, NodeId.of(1))), nodes(3));
+        samples.put(
+                new ElectionMessage.NewMembers(
+                        new Configuration(7, 2, members.members().subList(0, 1), history), 6),
+                "1f" + "07" + "02" + "01" + "01" + "00" + "00" + "03613a31" + "00".repeat(8) + "01" + "03" + "01" + "01"
+                        + "03" + "0000000000000006");
         return samples;
     }
 

@@ -90,6 +90,30 @@ public final class StateCopy {
         }
     }
 
+    /** Returns the note on the members of the cluster in a backup; empty if it has none. */
+    public static String members(Path copy) {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
+                Statements reading = new Statements(connection)) {
+            return reading.first("SELECT value FROM meta WHERE name = 'members'", row -> row.getString(1))
+                    .orElse("");
+        } catch (SQLException e) {
+            throw new DatabaseException("cannot read " + copy, e);
+        }
+    }
+
+    /** Replaces the note on the members of the cluster in a backup; an empty one deletes it. */
+    public static void noteMembers(Path copy, String note) {
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
+                Statements writing = new Statements(connection)) {
+            writing.run("DELETE FROM meta WHERE name = 'members'");
+            if (!note.isEmpty()) {
+                writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
+            }
+        } catch (SQLException e) {
+            throw new DatabaseException("cannot note the members in " + copy, e);
+        }
+    }
+
     /** Ends all sessions in a backup: some may have been ended after it was written. */
     public static void endSessions(Path copy) {
         try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);

@@ -4,6 +4,7 @@ import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionConfig;
+import dev.regente.election.ElectionEvent;
 import dev.regente.election.Eligibility;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
@@ -76,6 +77,7 @@ public class ReplicatedLog extends NodeLog {
     private final SnapshotTransfer snapshots;
     private final Freshness freshness = new Freshness();
     private final Path directory;
+    private final long indexAtStart;
     private final ScheduledExecutorService scheduler;
 
     /** That the other nodes lack entries of this one, in words; empty if they do not. */
@@ -117,6 +119,7 @@ public class ReplicatedLog extends NodeLog {
         this.knownDisk = knownDisk;
         this.onFailure = onFailure;
         this.lastIndex = database.applied();
+        this.indexAtStart = lastIndex;
         this.replica = ReplicaWiring.attachment(new ReplicaKernel(
                         config.roster(),
                         self,
@@ -316,6 +319,28 @@ public class ReplicatedLog extends NodeLog {
                 self,
                 notice.last(),
                 notice.from(),
+                directory);
+    }
+
+    /** Tells the operator what only this node has, when the election has found that its disk is stale. */
+    @Override
+    public void onElection(ElectionEvent event) {
+        if (event.kind() != ElectionEvent.Kind.EXPLAIN
+                || !event.explanation().key().equals("stale-disk")) {
+            return;
+        }
+        long last = Math.max(lastIndex, database.applied());
+        contradiction = Optional.of("its disk is stale, and it may have acknowledged sales, up to entry " + last
+                + ", that the other nodes lack: back this node up first");
+        LOG.error(
+                "{} continued from an old or empty disk while the other members were away. Only this node has what it"
+                        + " acknowledged since that disk came back: up to entry {}, of which {} entries are of this start."
+                        + " Nothing is overwritten: it takes no part until it is replaced. Back it up first, while it runs:"
+                        + " regente server backup --data {} --to FILE. Then bring the missing sales back, and replace this"
+                        + " node, as \"An old copy of a disk came back\" in docs/operations.md says",
+                self,
+                last,
+                last - indexAtStart,
                 directory);
     }
 

@@ -50,6 +50,9 @@ final class Learner {
         log.setCopy(copy);
         if (hasReturned) {
             status = ReplicaStart.LEARNS;
+        } else if (log.status() == ReplicaStart.WAITS && !isObserver()) {
+            // it began as an observer, and its settings were corrected: another disk may have had this vote
+            status = ReplicaStart.LEARNS;
         } else if (log.status() != null) {
             status = log.status();
         } else if (!isNew) {

@@ -2,6 +2,7 @@ package dev.regente.sales.server;
 
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.StateCopy;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -33,9 +34,14 @@ final class BackupCommand extends StateCommand {
             return refused(target + " exists already: choose another file");
         }
         try {
-            return done("the state up to entry " + StateCopy.of(file, target).index() + " is in " + target);
-        } catch (DatabaseException e) {
+            RestoredCluster members = RestoredCluster.ofNode(data);
+            long index = StateCopy.of(file, target).index();
+            StateCopy.noteMembers(target, members.text());
+            return done("the state up to entry " + index + " is in " + target);
+        } catch (DatabaseException | IllegalArgumentException e) {
             return failed(e.getMessage());
+        } catch (IOException e) {
+            return failed("cannot read the members in " + data + ": " + DatabaseException.reason(e));
         }
     }
 }

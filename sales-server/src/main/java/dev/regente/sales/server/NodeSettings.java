@@ -3,10 +3,12 @@ package dev.regente.sales.server;
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
+import dev.regente.election.ElectionConfig;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.picocli.DurationConverter;
+import dev.regente.election.picocli.MemberOptions;
 import dev.regente.election.picocli.PreemptionConverter;
 import dev.regente.election.picocli.SecurityOptions;
 import dev.regente.election.picocli.TimingOptions;
@@ -256,6 +258,9 @@ public final class NodeSettings {
     @Mixin
     private SecurityOptions security;
 
+    @Mixin
+    private MemberOptions memberRights = new MemberOptions();
+
     @Option(names = "--no-rehearsal", description = "Skip the warm-up: faster start, slower first fail-over.")
     boolean skipRehearsal;
 
@@ -393,9 +398,23 @@ public final class NodeSettings {
 
     /** The election of this node, without the log's or other kernels. */
     ElectionBuilder election() {
+        Optional<RestoredCluster> restored = RestoredCluster.read(data);
+        if (restored.isEmpty()) {
+            return election(peers);
+        }
+        return election(restored.get().replaces(options()) ? restored.get().peers() : peers)
+                .restored();
+    }
+
+    /** The election as the options alone describe it. */
+    ElectionConfig options() {
+        return election(peers).build().config();
+    }
+
+    private ElectionBuilder election(String members) {
         ElectionBuilder builder = Election.builder(cluster)
                 .node(id)
-                .peers(peers)
+                .peers(members)
                 .safety(safety)
                 .algorithm(algorithm)
                 .preemption(preemption())
@@ -406,6 +425,7 @@ public final class NodeSettings {
         if (bind != null) {
             builder.bind(bind);
         }
+        memberRights.describe(builder);
         return builder;
     }
 

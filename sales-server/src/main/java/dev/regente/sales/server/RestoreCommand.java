@@ -78,11 +78,18 @@ final class RestoreCommand extends StateCommand {
             PrivateFiles.createDirectories(data);
             Files.copy(from, part);
             StateCopy.endSessions(part);
+            RestoredCluster members = RestoredCluster.parse(StateCopy.members(part));
+            StateCopy.noteMembers(part, "");
+            members.write(data);
             Position end = StateCopy.adopt(part, "n" + id);
             PrivateFiles.giveToOwnerOfDirectory(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
-            return done("node " + id + " begins with the state up to entry " + end.index());
-        } catch (DatabaseException e) {
+            return done("node " + id + " begins with the state up to entry " + end.index()
+                    + (members.peers().isEmpty()
+                            ? ""
+                            : "; the members were changed before this backup: on the same machines, give all nodes --peers "
+                                    + members.peers()));
+        } catch (DatabaseException | IllegalArgumentException e) {
             return failed(e.getMessage() + cleanUp(part, existed));
         } catch (IOException e) {
             return failed("cannot write to " + data + ": " + DatabaseException.reason(e) + cleanUp(part, existed));
@@ -93,6 +100,7 @@ final class RestoreCommand extends StateCommand {
     private String cleanUp(Path part, boolean existed) {
         try {
             Files.deleteIfExists(part);
+            Files.deleteIfExists(data.resolve(RestoredCluster.FILE));
             if (!existed) {
                 Files.deleteIfExists(data);
             }

@@ -103,6 +103,9 @@ public final class SalesNode implements AutoCloseable {
             ServerRehearsal.run(settings.zone);
         }
         LOG.info("{} starts, with its data in {}", election.config().self(), settings.data);
+        RestoredCluster.read(settings.data)
+                .flatMap(restored -> restored.advice(settings.options(), settings.data))
+                .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
         SalesNode node = start(settings, Optional.empty());
         warnIfOpenToOthers(settings.data);
         return node;

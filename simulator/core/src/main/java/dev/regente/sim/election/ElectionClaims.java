@@ -35,6 +35,7 @@ public final class ElectionClaims {
         });
         known.put("paired-notices", Set.of());
         known.remove("acks-only-grow");
+        known.remove("one-leader-once-connected");
         return known;
     }
 
@@ -65,6 +66,9 @@ public final class ElectionClaims {
             // tokens grow in the order of activation only as long as leads do not overlap
             claims.put("tokens-only-grow", leased);
         }
+        claims.put(
+                "one-leader-once-connected",
+                EnumSet.of(Assumption.ALL_RULES, Assumption.NO_MESSAGE_FAULTS, Assumption.CLOCK_BOUND));
         Set<Assumption> live = EnumSet.of(
                 Assumption.HONEST_DISK,
                 Assumption.NO_DISK_LOSS,

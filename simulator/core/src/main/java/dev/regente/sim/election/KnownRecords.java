@@ -21,6 +21,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.RecordReader;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Reads the records of the built-in algorithms without reflection. */
@@ -34,7 +35,7 @@ public final class KnownRecords implements RecordReader {
         add(Value.Num.class, r -> values(r.value()));
         add(Value.Text.class, r -> values(r.value()));
         add(Value.Seq.class, r -> values(r.items()));
-        add(Value.Rec.class, r -> values(r.name(), r.fields()));
+        add(Value.Rec.class, r -> values(r.name(), withoutHistory(r)));
         add(Explanation.class, r -> values(r.key(), r.details()));
         add(Explanation.Detail.class, r -> values(r.name(), r.value()));
         add(Occurrence.Written.class, r -> values(r.store(), r.ticket(), r.record()));
@@ -95,6 +96,7 @@ public final class KnownRecords implements RecordReader {
         add(ElectionMessage.Heir.class, r -> values(r.node(), r.boot(), r.term()));
         add(ElectionMessage.Resigned.class, r -> values(r.term(), r.heir()));
         add(ElectionMessage.Marked.class, r -> values(r.configuration(), r.body()));
+        // without the history and the known disk: they follow from earlier events, and runs of release 0.3 lack them
         add(ElectionMessage.NewMembers.class, r -> values(r.members()));
         add(Configuration.class, r -> values(r.term(), r.version(), r.members()));
         add(Configuration.Id.class, r -> values(r.term(), r.version()));
@@ -111,6 +113,8 @@ public final class KnownRecords implements RecordReader {
         add(ElectionAsk.Learn.class, r -> values(r.peer()));
         add(ElectionAsk.ClockGap.class, r -> values(r.nanos()));
         add(ElectionAsk.Replace.class, r -> values(r.force()));
+        add(ElectionAsk.TellMembers.class, r -> values(r.peer()));
+        add(ElectionAsk.NewCluster.class, r -> values());
         add(ElectionAsk.Close.class, r -> values());
         add(Roster.Member.class, r -> values(r.id(), r.role(), r.priority()));
         add(ClassicRing.Start.class, r -> values());
@@ -144,6 +148,16 @@ public final class KnownRecords implements RecordReader {
 
     private <R extends Record> void add(Class<R> type, Function<R, Object[]> reader) {
         readers.put(type, record -> reader.apply(type.cast(record)));
+    }
+
+    /** The fields of a record; those of a configuration without its history. */
+    private static Map<String, Value> withoutHistory(Value.Rec rec) {
+        if (!rec.name().equals("configuration") || !rec.has("history")) {
+            return rec.fields();
+        }
+        Map<String, Value> fields = new TreeMap<>(rec.fields());
+        fields.remove("history");
+        return fields;
     }
 
     private static Object[] values(Object... values) {

@@ -110,7 +110,7 @@ final class LibraryRun implements SystemRun {
             return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBound(disturbances, bound));
         }
         if (!hasFixedMembers) {
-            return List.of(new ElectionChecks(leased));
+            return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
         }
         long grace = 4 * cluster.timeoutNanos() + 2 * cluster.leaseNanos();
         return List.of(
@@ -179,6 +179,11 @@ final class LibraryRun implements SystemRun {
     @Override
     public boolean changesMembers() {
         return safety != SafetyLevel.CLASSIC && !hasRegister;
+    }
+
+    @Override
+    public boolean wasOnlyVoter(NodeId node) {
+        return operator.wasOnlyVoter(node);
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -31,6 +32,8 @@ public final class MemberOperator {
     private final BiPredicate<NodeId, Roster> mayChange;
     private Set<NodeId> wanted = Set.of();
     private boolean isAsking;
+    /** The nodes that have been the only voter, or were meant to be, before the operator wanted other voters. */
+    private final Set<NodeId> onlyVoters = new TreeSet<>();
 
     /**
      * Creates an operator who has not wanted anything yet.
@@ -79,8 +82,17 @@ public final class MemberOperator {
         return world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
     }
 
+    /** Whether an old or empty disk of this node can be a majority by itself, although there may be other voters. */
+    boolean wasOnlyVoter(NodeId node) {
+        return onlyVoters.contains(node);
+    }
+
     /** Wants these voters from now on. */
     public void want(Simulation simulation, List<NodeId> voters) {
+        Collection<NodeId> before = wanted.isEmpty() ? founders : wanted;
+        if (before.size() == 1) {
+            onlyVoters.addAll(before);
+        }
         wanted = new TreeSet<>(voters);
         if (!isAsking) {
             isAsking = true;

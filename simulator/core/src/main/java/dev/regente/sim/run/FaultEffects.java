@@ -72,12 +72,21 @@ final class FaultEffects {
             nodes.forEach(simulation::restart);
         } else {
             assumptions.note(Assumption.NO_DISK_LOSS, "a disk was lost");
+            noteOnlyVoters(nodes);
             nodes.forEach(simulation::wipe);
+        }
+    }
+
+    /** Nobody has to accept the disk of such a node before it leads, so it may break what the lost one has promised. */
+    private void noteOnlyVoters(List<NodeId> nodes) {
+        if (nodes.stream().anyMatch(system::wasOnlyVoter)) {
+            assumptions.note(Assumption.HONEST_DISK, "a node that was the only voter has an old or empty disk");
         }
     }
 
     private void restore(Fault.Restore restore, List<NodeId> nodes) {
         assumptions.note(Assumption.NO_DISK_LOSS, "a disk returned from an older copy");
+        noteOnlyVoters(nodes);
         if (restore.silent()) {
             assumptions.note(Assumption.HONEST_DISK, "an older copy of a disk returned, and nothing showed it");
         }

@@ -75,6 +75,11 @@ public interface SystemRun {
         return world.nodes();
     }
 
+    /** Whether this node was the only voter before a change of the members. */
+    default boolean wasOnlyVoter(NodeId node) {
+        return false;
+    }
+
     /** Gives the running cluster these voters; returns at once. Called only if it {@link #changesMembers}. */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
 

@@ -83,6 +83,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
             "followed-within-bound",
             "warned-before-loss",
             "acks-only-grow",
+            "one-leader-once-connected",
             "own-record");
 
     static {

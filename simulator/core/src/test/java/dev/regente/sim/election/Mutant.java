@@ -42,7 +42,8 @@ public enum Mutant {
     ALL_VOTERS_AT_ONCE(MutantSchedules.OTHER_MEMBERS, Checks.S2, Rule.ONE_VOTER_AT_A_TIME),
     CHANGES_BEFORE_STORED(MutantSchedules.OTHER_MEMBERS, Checks.S2, Rule.MEMBERS_STORED_BEFORE_CHANGE),
     MEMBERS_KEEP_THEIR_TERM(MutantSchedules.TWO_CHANGES, Checks.S2, Rule.MEMBERS_TAKE_TERM),
-    VOTES_FOR_OLDER_MEMBERS(MutantSchedules.OLDER_MEMBERS, Checks.S2, Rule.NO_VOTE_FOR_OLDER_MEMBERS);
+    VOTES_FOR_OLDER_MEMBERS(MutantSchedules.OLDER_MEMBERS, Checks.S2, Rule.NO_VOTE_FOR_OLDER_MEMBERS),
+    STALE_DISK_LEADS_ON(MutantSchedules.STALE_DISK, List.of("one-leader-once-connected"), Rule.MEMBERS_DESCEND);
 
     /** Names of checks, by the promise that they stand for. */
     private static final class Checks {

@@ -365,6 +365,34 @@ public enum MutantSchedules {
             return cluster(name, 5, "leased", 500 * MS, 0).withFaults(faults).until(10 * S);
         }
     },
+    /** One voter grows to three or five, and comes back with an old or empty disk while it cannot reach the others. */
+    STALE_DISK {
+        @Override
+        Scenario draw(String name, long seed, Choices.Stream draw) {
+            int nodes = 3 + 2 * draw.choose(2);
+            Scenario cluster = cluster(name, nodes, draw.choose(2) == 0 ? "leased" : "tokens", 500 * MS, 0);
+            List<NodeId> all = cluster.cluster().ids();
+            NodeId first = all.get(draw.choose(nodes));
+            List<NodeId> others =
+                    all.stream().filter(each -> !each.equals(first)).toList();
+            List<Fault> faults = new ArrayList<>(List.of(
+                    new Fault.Members(0, List.of(first)),
+                    new Fault.Members(1 * S, all),
+                    new Fault.Partition(4 * S, List.of(List.of(first), others), 0)));
+            if (draw.choose(4) == 0) {
+                faults.add(new Fault.Crash(4 * S, Target.of(first), false, 100 * MS));
+                faults.add(new Fault.Wipe(4 * S + 50 * MS, Target.of(first)));
+            } else {
+                // from before the first change, or from one of its steps
+                long ago = 3 * S - draw.between(-10 * MS, 150 * MS);
+                faults.add(new Fault.Restore(4 * S, Target.of(first), ago, draw.choose(2) == 0));
+            }
+            faults.add(new Fault.Heal(4 * S + draw.between(200 * MS, 3 * S)));
+            return cluster.with(late(draw, 200 * MS), SLOW_CLOCKS, Conditions.Storage.NORMAL)
+                    .withFaults(faults)
+                    .until(15 * S);
+        }
+    },
     /**
      * Leased; the fault of changes one at a time as first published for Raft. 4 leads and adds 5, but loses 1, 2 and 3 before they hear of
      * it. These elect 3, which removes 4, but loses 1 before it hears of that. Now 4, 5 and 1 are a majority, and so are 3 and 2.

@@ -87,6 +87,7 @@ Words.all.en.playground = {
     "a-paused-leader-wakes-up-and-still-leads": ["The sleeping leader", "It stands still, wakes up, and believes that it still leads."],
     "a-lost-coordinator-message-costs-another-election": ["One lost message", "Somebody never hears who won."],
     "two-dead-in-a-row-break-the-ring": ["The broken ring", "Two neighbours are dead, and the message finds no way."],
+    "an-old-disk-leads-alone-after-the-cluster-has-grown": ["An old disk leads alone", "One node grew to three, and comes back with its first disk. The rule that stops it is missing."],
     "two-changes-of-members-elect-two-leaders": ["The voters change, and two lead", "One node gets a vote, another loses its own. The rule that makes this safe is missing."],
   },
 };
@@ -178,6 +179,7 @@ Words.all.pt.playground = {
     "a-paused-leader-wakes-up-and-still-leads": ["O líder que dormiu", "Ele para, acorda e acredita que ainda lidera."],
     "a-lost-coordinator-message-costs-another-election": ["Uma mensagem perdida", "Alguém nunca fica sabendo quem venceu."],
     "two-dead-in-a-row-break-the-ring": ["O anel quebrado", "Dois vizinhos caíram, e a mensagem não acha caminho."],
+    "an-old-disk-leads-alone-after-the-cluster-has-grown": ["Um disco antigo lidera sozinho", "Um nó virou três, e volta com seu primeiro disco. Falta a regra que o faz parar."],
     "two-changes-of-members-elect-two-leaders": ["Os votantes mudam, e dois lideram", "Um nó ganha voto, outro perde o seu. Falta a regra que torna isso seguro."],
   },
 };

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionMessage.NewMembers;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.History;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 import java.util.ArrayList;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * R14: the members of the cluster. The first configuration is that of the settings. An active leader can replace it by one whose
  * majorities all share a voter with the present ones; a node takes over the newest one that it hears of, unless it leads.
  */
-final class Members {
+final class Reconfiguration {
     private final LocalNode node;
     private final Voter voter;
     private final Peers peers;
@@ -36,7 +37,7 @@ final class Members {
      *
      * @param greet asks a node for its greeting: that of a stranger was ignored
      */
-    Members(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
+    Reconfiguration(LocalNode node, Voter voter, Peers peers, Leader leader, Consumer<NodeId> greet) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
@@ -66,10 +67,7 @@ final class Members {
     }
 
     private void announce(Configuration current) {
-        Configuration.Member self = current.members().stream()
-                .filter(each -> each.id().equals(node.self()))
-                .findFirst()
-                .orElse(null);
+        Configuration.Member self = current.member(node.self()).orElse(null);
         boolean belongs = self != null;
         boolean isFirstDisk = belongs && self.votes() && self.identity() != 0 && self.identity() == node.identity();
         node.publish(new ElectionNotice.MembersChanged(current, isFirstDisk));
@@ -79,8 +77,7 @@ final class Members {
     /** Whether this node was removed. */
     boolean isRemoved() {
         Configuration current = current();
-        return current != null
-                && current.members().stream().noneMatch(each -> each.id().equals(node.self()));
+        return current != null && current.member(node.self()).isEmpty();
     }
 
     /** Names the configuration in messages as soon as it is durable. */
@@ -96,11 +93,12 @@ final class Members {
 
     // ------------------------------------------------------------------ other nodes
 
-    /** Sends the configuration to a node that has an older one, once it is durable here. */
+    /** Sends the configuration to a node that may have another one, once it is durable here. */
     void tell(NodeId peer) {
         Configuration current = current();
         if (current != null && ticket == 0) {
-            node.send(peer, new NewMembers(current));
+            node.send(
+                    peer, new NewMembers(current, voter.record().disk().peers().identity(peer)));
         }
     }
 
@@ -116,12 +114,23 @@ final class Members {
     /** Takes over a configuration, and makes it durable. */
     void install(Configuration next) {
         Roster before = node.roster();
-        ticket = voter.storeConfiguration(next);
+        Configuration now = current();
+        // a node of release 0.3 forwards the same members without their history
+        boolean keepsHistory = now != null
+                && next.history().equals(History.NONE)
+                && next.version() == now.version()
+                && next.members().equals(now.members());
+        ticket = voter.storeConfiguration(keepsHistory ? next.with(now.history()) : next);
         storedBy.clear();
         node.setMembers(next.roster(node.self()));
         for (Configuration.Member each : next.members()) {
             boolean isNewVoter = each.votes() && !(before.contains(each.id()) && before.votes(each.id()));
-            if (isNewVoter && each.identity() != 0) {
+            // this node may have missed that the number was removed, and added again with another disk
+            long earlierDisk = now == null
+                    ? 0
+                    : now.member(each.id()).map(Configuration.Member::identity).orElse(0L);
+            boolean isOtherDisk = peers.identity(each.id()) != null && each.identity() != earlierDisk;
+            if (each.identity() != 0 && (isNewVoter || isOtherDisk)) {
                 admit(each);
             }
         }
@@ -142,6 +151,10 @@ final class Members {
             }
         } else if (added.identity() == node.identity() && !voter.record().disk().admitted()) {
             voter.admit();
+            if (voter.record().disk().copy() != 0 && node.enforces(Rule.MUTE_WHEN_RETURNED)) {
+                // the copy was made while this node observed, and its newer version may have voted since
+                voter.markReturned();
+            }
         }
     }
 
@@ -151,7 +164,7 @@ final class Members {
     void takeTerm(long term) {
         Configuration current = current();
         if (current != null && node.enforces(Rule.MEMBERS_TAKE_TERM)) {
-            ticket = voter.storeConfiguration(new Configuration(term, current.version(), current.members()));
+            ticket = voter.storeConfiguration(current.inTerm(term));
             storedBy.clear();
         }
     }
@@ -209,7 +222,7 @@ final class Members {
         for (Configuration.Member each : next) {
             boolean isNewVoter = each.votes()
                     && !(node.roster().contains(each.id()) && node.roster().votes(each.id()));
-            Long disk = isNewVoter ? peers.identity(each.id()) : Long.valueOf(each.identity());
+            Long disk = diskOf(each, isNewVoter);
             if (disk == null) {
                 greet.accept(each.id()); // its greeting was lost
                 return "not-heard " + each.id();
@@ -218,7 +231,9 @@ final class Members {
         }
         Configuration changed;
         try {
-            changed = new Configuration(leader.leadTerm(), now == null ? 0 : now.version() + 1, identified);
+            changed = now == null
+                    ? new Configuration(leader.leadTerm(), 0, identified)
+                    : now.next(leader.leadTerm(), identified, voter.record().removedMembers());
         } catch (IllegalArgumentException e) {
             return e.getMessage();
         }
@@ -236,6 +251,16 @@ final class Members {
         }
         install(changed);
         return null;
+    }
+
+    /** The disk that the next configuration names for a member; null if this leader has not heard of it. */
+    private @Nullable Long diskOf(Configuration.Member member, boolean isNewVoter) {
+        Long known = peers.identity(member.id());
+        if (isNewVoter) {
+            return member.identity() == 0 ? known : Long.valueOf(member.identity());
+        }
+        // the disk with which it was added may have been replaced, which a node that joins later must know
+        return member.identity() == 0 || known == null ? Long.valueOf(member.identity()) : known;
     }
 
     // ------------------------------------------------------------------ state

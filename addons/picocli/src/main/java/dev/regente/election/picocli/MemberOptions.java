@@ -1,0 +1,24 @@
+package dev.regente.election.picocli;
+
+import dev.regente.election.ElectionBuilder;
+import picocli.CommandLine.Option;
+
+/** The option {@code --members-changed-by}, as a mixin for commands that run a node. */
+public final class MemberOptions {
+    @Option(
+            names = "--members-changed-by",
+            split = ",",
+            paramLabel = "N",
+            description = {
+                "Only the certificates with these numbers may add, remove and move members (all, except those of",
+                "removed nodes). The same on all nodes."
+            })
+    private int[] changedBy;
+
+    /** Applies the option to the builder. */
+    public void describe(ElectionBuilder builder) {
+        if (changedBy != null) {
+            builder.membersChangedBy(changedBy);
+        }
+    }
+}

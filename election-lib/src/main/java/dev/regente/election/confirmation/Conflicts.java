@@ -1,0 +1,42 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.Configuration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node has learned from nodes of another history, and must know after a restart (rule R15).
+ *
+ * @param staleBy the node that has shown that this disk is stale; null if none has
+ * @param earlierDisks the identities of the disks that belong to the cluster from before a restore
+ */
+public record Conflicts(@Nullable NodeId staleBy, List<Long> earlierDisks) {
+    static final Conflicts NONE = new Conflicts(null, List.of());
+
+    /** Keeps no more disks than a cluster has members, the newest ones. */
+    public Conflicts {
+        int size = earlierDisks.size();
+        earlierDisks = List.copyOf(earlierDisks.subList(Math.max(0, size - Configuration.MOST_MEMBERS), size));
+    }
+
+    Conflicts withEarlierDisk(long identity) {
+        List<Long> more = new ArrayList<>(earlierDisks);
+        more.add(identity);
+        return new Conflicts(staleBy, more);
+    }
+
+    Value toValue() {
+        return Value.rec("conflicts").with("staleBy", staleBy).with("earlierDisks", Value.seq(earlierDisks, Value::of));
+    }
+
+    static Conflicts fromValue(Value.Rec rec) {
+        return new Conflicts(
+                rec.node("staleBy"),
+                rec.seq("earlierDisks").stream()
+                        .map(each -> ((Value.Num) each).value())
+                        .toList());
+    }
+}

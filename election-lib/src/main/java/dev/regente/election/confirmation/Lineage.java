@@ -1,0 +1,270 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.Body;
+import dev.regente.election.protocol.ElectionMessage.Greeting;
+import dev.regente.election.protocol.ElectionMessage.Heartbeat;
+import dev.regente.election.protocol.ElectionMessage.NewMembers;
+import dev.regente.election.protocol.ElectionNotice.Reason;
+import dev.regente.election.protocol.Fork;
+import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.Rule;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * R15: recognises nodes whose members cannot belong to one history with those of this node, and decides which of the two stops.
+ *
+ * <p>An old or empty disk can be a majority of the members that it knows, and win terms that nobody else sees. So its members may look
+ * newer. But R14 lets no leader go back by more than one version, and by none if a single voter made the change: a higher term with an
+ * older version shows a disk that has forgotten. A node ignores such a peer. It stops for good only on proof that its own disk is the one.
+ */
+final class Lineage {
+    /** What a message shows about its sender. */
+    private enum Verdict {
+        /** Both may belong to one cluster. */
+        SAME,
+        /** It has continued from older members than this node has. */
+        BEHIND,
+        /** It names later members than those from which this node has continued, and has not sent them yet. */
+        MAY_BE_AHEAD,
+        /** This node has continued from older members than it has. */
+        AHEAD,
+        /** Both have changed their members in different ways. */
+        FORKED,
+        /** It belongs to the cluster from before a restore. */
+        EARLIER,
+        /** The disk of this node has forgotten a change. */
+        PROVES_STALE
+    }
+
+    private final LocalNode node;
+    private final Voter voter;
+    private final Peers peers;
+    private final RoleChanges roles;
+    private final boolean isEnforced;
+
+    /** Whether this node has begun a new cluster from a backup. */
+    private boolean restored;
+    /** The peers that know another disk under the id of this node. */
+    private final TreeSet<NodeId> knowAnotherDisk = new TreeSet<>();
+    /** The connected peers of another history. */
+    private final TreeMap<NodeId, Verdict> ignored = new TreeMap<>();
+
+    Lineage(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
+        this.node = node;
+        this.voter = voter;
+        this.peers = peers;
+        this.roles = roles;
+        // the conclusions hold only if all of R14 does
+        this.isEnforced = node.enforces(Rule.MEMBERS_DESCEND)
+                && Stream.of(Rule.values()).filter(rule -> rule.number() == 14).allMatch(node::enforces);
+    }
+
+    void markRestored() {
+        restored = true;
+    }
+
+    /** Whether this disk is stale: the node takes no part any more. */
+    boolean isStale() {
+        return voter.record().conflicts().staleBy() != null;
+    }
+
+    /** Whether this node exchanges nothing with that peer but its members. */
+    boolean ignores(NodeId peer) {
+        return isStale() || ignored.containsKey(peer);
+    }
+
+    /** A connection has begun or ended: the next one may lead to another disk. */
+    void forget(NodeId peer) {
+        ignored.remove(peer);
+    }
+
+    /** Whether the members in this message may replace those of this node: not if either node knows the other by another disk. */
+    boolean mayAdopt(NodeId from, ElectionMessage message) {
+        Long known = peers.identity(from);
+        boolean isStranger = hasVote() && known != null && known != message.identity();
+        return !isEnforced || !(isStranger || knowAnotherDisk.contains(from) || isOfEarlierCluster(message));
+    }
+
+    // ------------------------------------------------------------------ messages
+
+    /** Examines a message before any other part does, also while the node starts. Returns whether the others may handle it. */
+    boolean accepts(NodeId from, ElectionMessage message) {
+        if (isStale()) {
+            return false;
+        }
+        Configuration theirs = message.body() instanceof NewMembers news ? news.members() : null;
+        Configuration.Id id = theirs == null ? message.configuration() : theirs.id();
+        boolean neverChanged = roles.members.current() == null && id.equals(Configuration.Id.FIRST);
+        if (!isEnforced || (neverChanged && !restored)) {
+            return true;
+        }
+        noteKnownDisk(from, message);
+        Verdict before = ignored.get(from);
+        boolean mayHaveChanged = theirs != null || (before != Verdict.FORKED && id.equals(roles.members.id()));
+        Verdict verdict = before == null || mayHaveChanged ? judge(from, message, id, theirs) : before;
+        if (verdict == Verdict.SAME) {
+            ignored.remove(from);
+            endLeadIfOvertaken(from, message, theirs);
+            return true;
+        }
+        // a single node with later members may be left over from before a restore; one with a leader has a majority
+        if (verdict == Verdict.PROVES_STALE || (verdict == Verdict.AHEAD && hasLeader(message.body()))) {
+            stop(from);
+            return false;
+        }
+        ignored.put(from, verdict);
+        if (verdict != before) {
+            node.explain("other-history", "of", from, "reason", inWords(verdict));
+        }
+        // members are answered with members only once, or two nodes would never stop
+        boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
+        if (mayBeStale && node.started() && (theirs == null || before == null)) {
+            roles.members.tell(from);
+        }
+        return false;
+    }
+
+    /** Notes by which disk the sender knows this node, if the message says so. */
+    private void noteKnownDisk(NodeId from, ElectionMessage message) {
+        long known = knownDisk(message.body());
+        if (known == 0 || known == node.identity()) {
+            if (known != 0 || message.body() instanceof Greeting) {
+                knowAnotherDisk.remove(from);
+            }
+        } else if (restored && !isOfEarlierCluster(message)) {
+            // durable, because an observer accepts the new disk afterwards, and then says nothing of the old one
+            voter.storeConflicts(voter.record().conflicts().withEarlierDisk(message.identity()));
+        } else if (hasVote()) {
+            knowAnotherDisk.add(from);
+        }
+    }
+
+    private static long knownDisk(Body body) {
+        if (body instanceof Greeting greeting) {
+            return greeting.knownIdentity();
+        }
+        return body instanceof NewMembers news ? news.knownDisk() : 0;
+    }
+
+    /** @param theirs the members of the sender, if the message contains more than their id */
+    private Verdict judge(NodeId from, ElectionMessage message, Configuration.Id id, @Nullable Configuration theirs) {
+        if (isOfEarlierCluster(message)) {
+            // a node without a vote listens, and so notices that it was restored into a cluster that still runs
+            return hasVote() ? Verdict.EARLIER : Verdict.SAME;
+        }
+        Configuration mine = roles.members.current();
+        Configuration.Id own = roles.members.id();
+        boolean isAlone = hasVote() && node.votes() && node.otherVoters().isEmpty();
+        boolean isUnknownThere = knowAnotherDisk.contains(from);
+        Optional<Fork> fork = mine == null || theirs == null ? Optional.empty() : Fork.of(mine, theirs);
+        if (fork.isPresent()) {
+            boolean forgot =
+                    isUnknownThere ? isAlone : node.self().equals(fork.get().soleVoter());
+            return forgot ? Verdict.PROVES_STALE : Verdict.FORKED;
+        }
+        long ahead = id.changes() - own.changes();
+        if (ahead > 0 && isAlone) {
+            // only this node could have made the next change
+            boolean isProven = !restored || knownDisk(message.body()) == node.identity();
+            return isProven ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
+        }
+        boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
+        if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
+            return theirs == null ? Verdict.MAY_BE_AHEAD : Verdict.AHEAD;
+        }
+        boolean wentBack =
+                ahead < -1 || (ahead < 0 && theirs != null && theirs.voters().size() == 1);
+        return wentBack && Math.max(id.term(), wonTerm(from, message.body())) > own.term()
+                ? Verdict.BEHIND
+                : Verdict.SAME;
+    }
+
+    /** The term that the sender says it has won; 0 if the message names none. The first members take no term. */
+    private static long wonTerm(NodeId from, Body body) {
+        if (body instanceof Greeting greeting && from.equals(greeting.leader())) {
+            return greeting.term();
+        }
+        return body instanceof Heartbeat beat ? beat.term() : 0;
+    }
+
+    private static boolean hasLeader(Body body) {
+        return (body instanceof Heartbeat beat && beat.active())
+                || (body instanceof Greeting greeting && greeting.leader() != null);
+    }
+
+    /**
+     * Ends a lead that old disks support although later leaders have changed the members. It would never end by itself if the present
+     * leader is none of the members that this node knows, and so is not heard.
+     */
+    private void endLeadIfOvertaken(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {
+        if (theirs != null
+                && theirs.id().changes() > roles.members.id().changes() + 1
+                && !node.roster().contains(from)
+                && roles.leader.isLeader(node.now())
+                && mayAdopt(from, message)) {
+            roles.resign(Reason.SUPERSEDED);
+        }
+    }
+
+    private boolean hasVote() {
+        return voter.record().disk().admitted();
+    }
+
+    private boolean isOfEarlierCluster(ElectionMessage message) {
+        return restored && voter.record().conflicts().earlierDisks().contains(message.identity());
+    }
+
+    private static String inWords(Verdict verdict) {
+        return switch (verdict) {
+            case BEHIND -> "it has continued from an old or empty disk";
+            case FORKED -> "it has changed the members in another way, after a disk was lost or came back";
+            case EARLIER -> "it belongs to the cluster from before the restore";
+            default -> "it has later members than those from which this node has continued";
+        };
+    }
+
+    // ------------------------------------------------------------------ a stale disk
+
+    private void stop(NodeId shownBy) {
+        roles.resign(Reason.SUPERSEDED);
+        voter.storeConflicts(new Conflicts(shownBy, voter.record().conflicts().earlierDisks()));
+        roles.follower.suspectLeader("stale-disk");
+        explainIfStale();
+    }
+
+    void explainIfStale() {
+        if (isStale()) {
+            node.explain("stale-disk", "shownBy", voter.record().conflicts().staleBy(), "term", voter.promisedTerm());
+        }
+    }
+
+    // ------------------------------------------------------------------ state
+
+    /** Each field is saved only if it is set, so that recorded runs keep their fingerprints. */
+    void fields(StateFields state) {
+        restored = state.optional("restored", restored) && state.flag("restored", restored);
+        if (state.optional("knowAnotherDisk", !knowAnotherDisk.isEmpty())) {
+            state.nodes("knowAnotherDisk", knowAnotherDisk);
+        } else {
+            knowAnotherDisk.clear();
+        }
+        if (state.optional("otherHistory", !ignored.isEmpty())) {
+            state.byNode(
+                    "otherHistory",
+                    "of",
+                    ignored,
+                    (rec, verdict) -> rec.with("verdict", verdict.name()),
+                    rec -> Verdict.valueOf(rec.text("verdict")));
+        } else {
+            ignored.clear();
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The answer of a node to a {@link MemberRequest}. */
+public sealed interface MemberAnswer {
+    /** A majority has stored the change. */
+    record Done() implements MemberAnswer {}
+
+    /** The change is not done yet: ask again. */
+    record Wait(String reason) implements MemberAnswer {
+        /** The answer of a node that knows no leader. */
+        static final Wait NO_LEADER = new Wait("there is no leader; a majority of the voters must run");
+    }
+
+    /** The request will not be carried out. */
+    record Refused(String reason) implements MemberAnswer {}
+
+    /** Another node leads: ask that one. */
+    record Redirect(NodeId leader, String address) implements MemberAnswer {}
+
+    /** The node is no member, and knows these. */
+    record Outside(Map<NodeId, String> addresses) implements MemberAnswer {}
+
+    /**
+     * The members that the node knows.
+     *
+     * @param behind the voters that must store them before the next change; only a leader names any
+     */
+    record Listing(List<Line> members, List<NodeId> behind) implements MemberAnswer {
+        /** The leader that the node knows. */
+        Optional<NodeId> leader() {
+            return members.stream()
+                    .filter(each -> each.state().startsWith(Line.LEADS))
+                    .map(Line::id)
+                    .findFirst();
+        }
+    }
+
+    /**
+     * One member in a {@link Listing}.
+     *
+     * @param state whether it leads and is connected, in a few words
+     */
+    record Line(NodeId id, Roster.Role role, String address, String state) {
+        /** Begins the state of the leader. */
+        static final String LEADS = "leads, ";
+    }
+}

@@ -1,0 +1,166 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.members.MemberAnswer.Done;
+import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.Listing;
+import dev.regente.election.members.MemberAnswer.Outside;
+import dev.regente.election.members.MemberAnswer.Redirect;
+import dev.regente.election.members.MemberAnswer.Refused;
+import dev.regente.election.members.MemberAnswer.Wait;
+import dev.regente.election.tcp.MeshException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the leader of a cluster and asks it about the members. Each call blocks, and may take seconds. Not thread-safe. */
+public final class MemberClient {
+    private static final long PAUSE_NANOS = 100_000_000;
+
+    /** Sends one question to one node. */
+    @FunctionalInterface
+    public interface Transport {
+        /**
+         * Returns the answer.
+         *
+         * @throws MeshException if there is none
+         */
+        String ask(NodeId node, String address, String question) throws MeshException, InterruptedException;
+    }
+
+    private final Transport transport;
+    private final Map<NodeId, String> addresses;
+    /** The node that answered last as the leader; it is asked first. */
+    private @Nullable NodeId lastLeader;
+
+    /** @param addresses the nodes to ask first; they name the others */
+    public MemberClient(Map<NodeId, String> addresses, Transport transport) {
+        this.addresses = new LinkedHashMap<>(addresses);
+        this.transport = transport;
+    }
+
+    /**
+     * Returns the {@link Listing} of the leader. If no leader answers, that of a node that knows one, else that of the first member that
+     * answers, else {@link Refused}.
+     */
+    public MemberAnswer list() throws InterruptedException {
+        StringBuilder problems = new StringBuilder();
+        Set<String> asked = new HashSet<>();
+        Deque<NodeId> nodes = new ArrayDeque<>(addresses.keySet());
+        Optional.ofNullable(lastLeader).ifPresent(nodes::addFirst);
+        Listing best = null;
+        while (!nodes.isEmpty()) {
+            NodeId node = nodes.remove();
+            String place = node + " at " + addresses.get(node);
+            if (!asked.add(place)) {
+                continue;
+            }
+            MemberAnswer answer = ask(node, new MemberRequest.Show());
+            if (answer instanceof Listing listing) {
+                Optional<NodeId> leader = listing.leader();
+                if (leader.equals(Optional.of(node))) {
+                    lastLeader = node;
+                    listing.members().forEach(each -> addresses.putIfAbsent(each.id(), each.address()));
+                    return listing;
+                }
+                best = best == null || (leader.isPresent() && best.leader().isEmpty()) ? listing : best;
+                queueMembers(listing, nodes);
+            } else if (answer instanceof Outside outside) {
+                outside.addresses().forEach(addresses::putIfAbsent);
+                nodes.addAll(outside.addresses().keySet());
+                problems.append("; " + place + ": it is no member");
+            } else {
+                problems.append("; " + place + ": " + reason(answer));
+            }
+        }
+        lastLeader = null;
+        return best == null ? new Refused("no node answers" + problems) : best;
+    }
+
+    /** Queues the members that a node has named, its leader first: the node knows best where that one is. */
+    private void queueMembers(Listing listing, Deque<NodeId> nodes) {
+        for (Line each : listing.members()) {
+            if (listing.leader().equals(Optional.of(each.id()))) {
+                addresses.put(each.id(), each.address());
+                nodes.addFirst(each.id());
+            } else {
+                addresses.putIfAbsent(each.id(), each.address());
+                nodes.add(each.id());
+            }
+        }
+    }
+
+    /**
+     * Asks the leader for a change until it is {@link Done} or {@link Refused}.
+     *
+     * @param progress gets what the change waits for, whenever that is something else
+     */
+    public MemberAnswer change(MemberRequest.Change request, Consumer<String> progress) throws InterruptedException {
+        String said = "";
+        boolean knowsLeader = false;
+        while (true) {
+            MemberAnswer found = knowsLeader ? null : list();
+            if (found instanceof Refused) {
+                return found;
+            }
+            MemberAnswer answer = lastLeader == null ? withoutLeader(found) : askLeader(lastLeader, request);
+            if (answer instanceof Done || answer instanceof Refused) {
+                return answer;
+            }
+            knowsLeader = lastLeader != null && answer instanceof Wait && !answer.equals(Wait.NO_LEADER);
+            if (answer instanceof Wait wait && !wait.reason().equals(said)) {
+                said = wait.reason();
+                progress.accept(said);
+            }
+            pause();
+        }
+    }
+
+    private Wait withoutLeader(@Nullable MemberAnswer found) {
+        Optional<NodeId> leader = found instanceof Listing listing ? listing.leader() : Optional.empty();
+        return leader.map(id -> new Wait("the leader, " + id + " at " + addresses.get(id) + ", does not answer"))
+                .orElse(Wait.NO_LEADER);
+    }
+
+    private MemberAnswer askLeader(NodeId leader, MemberRequest.Change request) throws InterruptedException {
+        MemberAnswer answer = ask(leader, request);
+        if (answer instanceof Redirect redirect) {
+            addresses.put(redirect.leader(), redirect.address());
+            lastLeader = redirect.leader();
+        }
+        return answer;
+    }
+
+    /** A node that does not answer is no reason to give up: it may have failed, and another one may lead next. */
+    private MemberAnswer ask(NodeId node, MemberRequest request) throws InterruptedException {
+        try {
+            return MemberCodec.decodeAnswer(transport.ask(node, addresses.get(node), MemberCodec.encode(request)));
+        } catch (MeshException e) {
+            lastLeader = null;
+            return new Wait(request instanceof MemberRequest.Show ? e.getMessage() : node + " does not answer");
+        } catch (IllegalArgumentException e) {
+            return new Refused(e.getMessage());
+        }
+    }
+
+    private static String reason(MemberAnswer answer) {
+        if (answer instanceof Wait wait) {
+            return wait.reason();
+        }
+        return answer instanceof Refused refused ? refused.reason() : MemberCodec.encode(answer);
+    }
+
+    private static void pause() throws InterruptedException {
+        LockSupport.parkNanos(PAUSE_NANOS);
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.members.MemberAnswer.Done;
+import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.Listing;
+import dev.regente.election.members.MemberAnswer.Outside;
+import dev.regente.election.members.MemberAnswer.Redirect;
+import dev.regente.election.members.MemberAnswer.Refused;
+import dev.regente.election.members.MemberAnswer.Wait;
+import dev.regente.election.members.MemberRequest.Add;
+import dev.regente.election.members.MemberRequest.Move;
+import dev.regente.election.members.MemberRequest.Remove;
+import dev.regente.election.members.MemberRequest.Show;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The texts of requests and answers, as {@code docs/protocol/wire-format.md} lists them. Decoding throws {@link IllegalArgumentException}
+ * with a message for the operator.
+ */
+final class MemberCodec {
+    /** Stands last, where release 0.3 ignores it. */
+    private static final String FORCE = "force";
+
+    private MemberCodec() {}
+
+    static String encode(MemberRequest request) {
+        if (request instanceof Add add) {
+            String role = add.role() == Roster.Role.VOTER && !add.force() ? "" : " " + word(add.role());
+            return "add " + at(add.id(), add.address()) + role + (add.force() ? " " + FORCE : "");
+        } else if (request instanceof Remove remove) {
+            return "remove " + remove.id().number() + (remove.force() ? " " + FORCE : "");
+        } else if (request instanceof Move move) {
+            return "move " + at(move.id(), move.address());
+        }
+        return "members";
+    }
+
+    static MemberRequest decodeRequest(String text) {
+        String[] words = text.strip().split("\\s+", -1);
+        String target = words.length > 1 ? words[1] : "";
+        boolean force = words[words.length - 1].equals(FORCE);
+        return switch (words[0]) {
+            case "members" -> new Show();
+            case "add" ->
+                new Add(node(target), address(target), words.length > 2 ? role(words[2]) : Roster.Role.VOTER, force);
+            case "remove" -> new Remove(node(target), force);
+            case "move" -> new Move(node(target), address(target));
+            default -> throw new IllegalArgumentException("this version does not know the request " + words[0]);
+        };
+    }
+
+    static String encode(MemberAnswer answer) {
+        if (answer instanceof Wait wait) {
+            return "wait " + wait.reason();
+        } else if (answer instanceof Refused refused) {
+            return "refused " + refused.reason();
+        } else if (answer instanceof Redirect redirect) {
+            return "ask " + redirect.leader().number() + " " + redirect.address();
+        } else if (answer instanceof Outside outside) {
+            return outside.addresses().entrySet().stream()
+                    .map(each -> at(each.getKey(), each.getValue()))
+                    .collect(Collectors.joining(",", "outside ", ""));
+        } else if (answer instanceof Listing listing) {
+            List<String> lines = new ArrayList<>(List.of("members"));
+            for (Line each : listing.members()) {
+                lines.add(each.id().number() + " " + word(each.role()) + " " + each.address() + " " + each.state());
+            }
+            listing.behind().forEach(each -> lines.add("behind " + each.number()));
+            return String.join("\n", lines);
+        }
+        return "done";
+    }
+
+    static MemberAnswer decodeAnswer(String text) {
+        String[] kindAndRest = text.split("[ \n]", 2);
+        String rest = kindAndRest.length > 1 ? kindAndRest[1] : "";
+        return switch (kindAndRest[0]) {
+            case "done" -> new Done();
+            case "wait" -> new Wait(rest);
+            case "refused" -> new Refused(rest);
+            case "ask" -> new Redirect(node(rest.split(" ", 2)[0]), rest.substring(rest.indexOf(' ') + 1));
+            case "outside" -> outside(rest);
+            case "members" -> listing(rest);
+            default -> throw new IllegalArgumentException("this version does not know the answer " + kindAndRest[0]);
+        };
+    }
+
+    private static Outside outside(String list) {
+        Map<NodeId, String> addresses = new LinkedHashMap<>();
+        for (String each : list.split(",", -1)) {
+            addresses.put(node(each), address(each));
+        }
+        return new Outside(addresses);
+    }
+
+    private static Listing listing(String lines) {
+        List<Line> members = new ArrayList<>();
+        List<NodeId> behind = new ArrayList<>();
+        for (String line : lines.split("\n", -1)) {
+            String[] words = line.split(" ", 4);
+            if (words.length == 2 && words[0].equals("behind")) {
+                behind.add(node(words[1]));
+            } else if (words.length == 4) {
+                members.add(new Line(node(words[0]), role(words[1]), words[2], words[3]));
+            }
+        }
+        return new Listing(members, behind);
+    }
+
+    private static String at(NodeId id, String address) {
+        return id.number() + "=" + address;
+    }
+
+    /** Reads the number of {@code 4} or {@code 4=HOST:PORT}. */
+    private static NodeId node(String word) {
+        String number = word.split("=", 2)[0];
+        if (!number.matches("[1-9][0-9]{0,8}")) {
+            throw new IllegalArgumentException("'" + word + "' names no node");
+        }
+        return NodeId.of(Integer.parseInt(number));
+    }
+
+    private static String address(String word) {
+        int equals = word.indexOf('=');
+        if (equals < 0) {
+            throw new IllegalArgumentException("'" + word + "' has no address: give 4=HOST:PORT");
+        }
+        return word.substring(equals + 1);
+    }
+
+    static String word(Roster.Role role) {
+        return role.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static Roster.Role role(String word) {
+        for (Roster.Role role : Roster.Role.values()) {
+            if (role.name().equalsIgnoreCase(word)) {
+                return role;
+            }
+        }
+        throw new IllegalArgumentException("'" + word + "' is not a role: voter, witness or observer");
+    }
+}

@@ -1,0 +1,50 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.tcp.Address;
+
+/** What an operator asks of a node. A change is asked for again until it is done. */
+public sealed interface MemberRequest {
+    /** Asks for the members that the node knows. */
+    record Show() implements MemberRequest {}
+
+    /** A change that concerns one node. */
+    sealed interface Change extends MemberRequest {
+        /** The node that is added, removed or moved. */
+        NodeId id();
+    }
+
+    /**
+     * Adds a node, or gives an observer a vote.
+     *
+     * @param force also if the cluster would have no majority, or knows another disk under this number
+     */
+    record Add(NodeId id, String address, Roster.Role role, boolean force) implements Change {
+        /** Refuses an address that others cannot connect to. */
+        public Add {
+            checkAddress(address);
+        }
+    }
+
+    /**
+     * Removes a node.
+     *
+     * @param force also if the cluster would have no majority
+     */
+    record Remove(NodeId id, boolean force) implements Change {}
+
+    /** Gives a node another address. */
+    record Move(NodeId id, String address) implements Change {
+        /** Refuses an address that others cannot connect to. */
+        public Move {
+            checkAddress(address);
+        }
+    }
+
+    private static void checkAddress(String address) {
+        if (Address.parse(address).port() == 0) {
+            throw new IllegalArgumentException("the port of " + address + " is 0: give the port on which it listens");
+        }
+    }
+}

@@ -1,0 +1,44 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.tcp.Question;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Who may change the members. Only a certificate says who asks: whoever has a shared key may change them.
+ *
+ * @param named the numbers whose certificates may; empty for all
+ */
+public record MemberRights(Set<NodeId> named) {
+    /** Every certificate may, except that of a removed node. */
+    public static final MemberRights ALL = new MemberRights(Set.of());
+
+    /** Copies the numbers. */
+    public MemberRights {
+        named = Set.copyOf(named);
+    }
+
+    /** Returns why this asker may not make this change; empty if it may. */
+    Optional<String> refusal(Question.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
+        if (asker.certified().isEmpty()) {
+            return Optional.empty();
+        }
+        Set<NodeId> numbers = new TreeSet<>(asker.certified());
+        // the command that removes its own node asks once more, to learn that a majority has stored it
+        boolean endsOwnRemoval = change instanceof MemberRequest.Remove && numbers.contains(change.id());
+        if (!endsOwnRemoval) {
+            numbers.removeAll(removed);
+        }
+        if (numbers.isEmpty()) {
+            return Optional.of(
+                    asker.certified() + " was removed, and its certificate changes nothing any more: use another");
+        }
+        if (!named.isEmpty() && numbers.stream().noneMatch(named::contains)) {
+            return Optional.of("only the certificates of " + new TreeSet<>(named)
+                    + " may change the members (--members-changed-by), and this one names " + numbers);
+        }
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,323 @@
+package dev.regente.election.members;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.members.MemberAnswer.Done;
+import dev.regente.election.members.MemberAnswer.Line;
+import dev.regente.election.members.MemberAnswer.Listing;
+import dev.regente.election.members.MemberAnswer.Outside;
+import dev.regente.election.members.MemberAnswer.Redirect;
+import dev.regente.election.members.MemberAnswer.Refused;
+import dev.regente.election.members.MemberAnswer.Wait;
+import dev.regente.election.members.MemberRequest.Add;
+import dev.regente.election.members.MemberRequest.Change;
+import dev.regente.election.members.MemberRequest.Move;
+import dev.regente.election.members.MemberRequest.Remove;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.tcp.Question;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers what operators ask about the members of the cluster. A change is asked for again and again: each time the leader takes the next
+ * step if it can, and says what it waits for. So it can be interrupted, repeated, and continued by the next leader. On the loop.
+ */
+public final class MemberService {
+    private static final Logger LOG = LoggerFactory.getLogger(MemberService.class);
+    private static final String CONNECTED = "connected";
+    /** How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them yet. */
+    private static final long PATIENCE_NANOS = 3_000_000_000L;
+
+    /** What the service needs of its election. Called on the loop. */
+    public interface Host {
+        /** The members with their addresses: those of the last change, or of the settings. */
+        List<Member> members();
+
+        /** Why the members of this cluster can never change; empty if they can. */
+        Optional<String> whyFixed();
+
+        /** Why a kernel beside the election cannot take these members yet; empty if all can. */
+        Optional<String> whyNotYet(Roster next);
+
+        /** Hands a request to the kernel, which handles it at once. */
+        void ask(ElectionAsk ask);
+    }
+
+    /** The voters whose silence holds up a change, since the first and until the last time that it was asked for. */
+    private record Silence(Set<NodeId> voters, long sinceNanos, long lastNanos) {}
+
+    private final NodeId self;
+    private final ElectionKernel kernel;
+    private final NodeLoop loop;
+    private final MemberRights rights;
+    private final Host host;
+    /** Why the kernel refused the last change; empty if it was begun. */
+    private String refused = "";
+
+    private @Nullable Silence silence;
+    private String lastLogged = "";
+
+    /** Creates the answers of one election. */
+    public MemberService(NodeId self, ElectionKernel kernel, NodeLoop loop, MemberRights rights, Host host) {
+        this.self = self;
+        this.kernel = kernel;
+        this.loop = loop;
+        this.rights = rights;
+        this.host = host;
+    }
+
+    /** The kernel has begun or refused a change. */
+    public void changeEnded(String reason) {
+        refused = reason;
+    }
+
+    /** Answers the text of a request with the text of an answer. */
+    public String answer(String question, Question.Asker asker) {
+        try {
+            return MemberCodec.encode(answer(MemberCodec.decodeRequest(question), asker));
+        } catch (IllegalArgumentException e) {
+            return MemberCodec.encode(new Refused(e.getMessage()));
+        }
+    }
+
+    private MemberAnswer answer(MemberRequest request, Question.Asker asker) {
+        if (member(self).isEmpty()) {
+            Map<NodeId, String> addresses = new LinkedHashMap<>();
+            host.members().forEach(each -> addresses.put(each.id(), each.address()));
+            return new Outside(addresses);
+        }
+        if (!(request instanceof Change change)) {
+            return list();
+        }
+        if (kernel.token() == 0) {
+            return Optional.ofNullable(kernel.leader())
+                    .filter(leader -> !leader.equals(self))
+                    .flatMap(this::member)
+                    .<MemberAnswer>map(leader -> new Redirect(leader.id(), leader.address()))
+                    .orElse(Wait.NO_LEADER);
+        }
+        MemberAnswer answer = rights.refusal(asker, change, kernel.record().removedMembers())
+                .or(host::whyFixed)
+                .<MemberAnswer>map(Refused::new)
+                .orElseGet(() -> change(change));
+        log(change, asker, answer);
+        return answer;
+    }
+
+    /** Logs who asks for what when it begins, and how it ends. */
+    private void log(Change change, Question.Asker asker, MemberAnswer answer) {
+        String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
+        String line = (asker + " asks to " + MemberCodec.encode(change) + outcome).replaceAll("\\p{Cntrl}", " ");
+        if (!line.equals(lastLogged)) {
+            lastLogged = line;
+            LOG.info("{}: {}", self, line);
+        }
+    }
+
+    private Optional<Member> member(NodeId id) {
+        return host.members().stream().filter(each -> each.id().equals(id)).findFirst();
+    }
+
+    private Listing list() {
+        Map<NodeId, String> links = loop.links();
+        List<Line> lines = new ArrayList<>();
+        for (Member each : host.members()) {
+            String leads = each.id().equals(kernel.leader()) ? Line.LEADS : "";
+            lines.add(new Line(each.id(), each.role(), each.address(), leads + state(each, links)));
+        }
+        boolean changes = kernel.token() > 0 && kernel.configuration() != null;
+        return new Listing(lines, changes ? List.copyOf(kernel.awaitedForChange()) : List.of());
+    }
+
+    private String state(Member member, Map<NodeId, String> links) {
+        if (member.id().equals(self)) {
+            return kernel.isStale() ? "answers, but its disk is stale" : "answers";
+        }
+        String link = links.getOrDefault(member.id(), "unknown here");
+        boolean isSilent = kernel.token() > 0 && member.votes() && link.equals(CONNECTED) && !isVoting(member.id());
+        return isSilent ? "connected, but does not vote" : link;
+    }
+
+    private boolean isVoting(NodeId voter) {
+        return kernel.isAcknowledgedBy(voter, NanoClock.nanos());
+    }
+
+    // ------------------------------------------------------------------ changes
+
+    private MemberAnswer change(Change change) {
+        List<NodeId> old = loop.cannotFollow();
+        if (!old.isEmpty()) {
+            return new Refused(old + " run a version that cannot follow a change: upgrade them first");
+        }
+        if (kernel.configuration() == null) {
+            return request(host.members(), "all nodes write the present members");
+        }
+        Set<NodeId> behind = kernel.awaitedForChange();
+        if (!behind.isEmpty()) {
+            return new Wait("a majority must store the present members; missing are " + behind);
+        }
+        if (change instanceof Add add) {
+            return add(add);
+        }
+        return change instanceof Move move ? move(move) : remove((Remove) change);
+    }
+
+    /** A new node first observes. It gets its vote once it is connected, so that it never makes the cluster weaker for long. */
+    private MemberAnswer add(Add add) {
+        NodeId id = add.id();
+        Member present = member(id).orElse(null);
+        if (present == null) {
+            List<Member> members = new ArrayList<>(host.members());
+            members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));
+            return addressInUse(add.address())
+                    .or(() -> unknownDisk(add))
+                    .orElseGet(() -> request(members, id + " joins as an observer first"));
+        }
+        if (!present.address().equals(add.address())) {
+            return new Refused(id + " is a member at " + present.address()
+                    + ": a new machine gets a new number; for the same disk at another address there is move");
+        }
+        if (present.role() == add.role()) {
+            return new Done();
+        }
+        if (present.votes()) {
+            return new Refused(id + " is a " + MemberCodec.word(present.role()) + " already");
+        }
+        String link = loop.links().getOrDefault(id, "not connected");
+        if (!link.equals(CONNECTED)) {
+            return new Wait(
+                    id + " must connect before it gets a vote: start it, with itself as /observer in its peers (" + link
+                            + ")");
+        }
+        long disk = hasUnknownDisk(id) ? loop.connectedDisk(id) : 0;
+        List<Member> members = with(new Member(id, add.role(), present.priority(), add.address(), disk));
+        return unknownDisk(add)
+                .or(() -> add.force() ? Optional.empty() : lostMajority(members, id))
+                .orElseGet(() -> request(members, id + " gets its vote"));
+    }
+
+    private boolean hasUnknownDisk(NodeId id) {
+        long known = kernel.knownDisk(id);
+        long connected = loop.connectedDisk(id);
+        return known != 0 && connected != 0 && known != connected;
+    }
+
+    private Optional<MemberAnswer> unknownDisk(Add add) {
+        if (add.force() || !hasUnknownDisk(add.id())) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new Refused(
+                        add.id() + " has another disk than the one known under this number, so it gets no"
+                                + " vote: give the new machine a new number, or add it with --force if the earlier disk is gone for good"));
+    }
+
+    private MemberAnswer remove(Remove remove) {
+        NodeId id = remove.id();
+        Member leaving = member(id).orElse(null);
+        if (leaving == null) {
+            return new Done();
+        }
+        List<Member> members = new ArrayList<>(host.members());
+        members.remove(leaving);
+        if (members.stream().noneMatch(each -> each.role() == Roster.Role.VOTER)) {
+            return new Refused(id + " is the only node that may lead");
+        }
+        Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : lostMajority(members, id);
+        return obstacle.orElseGet(() -> id.equals(self) ? handOver() : request(members, id + " leaves"));
+    }
+
+    /** A leader does not remove itself: the next one does. */
+    private MemberAnswer handOver() {
+        host.ask(new ElectionAsk.OfferHandOff());
+        return new Wait(self + " leads, and hands the lead over first");
+    }
+
+    private MemberAnswer move(Move move) {
+        Member present = member(move.id()).orElse(null);
+        if (present != null && present.address().equals(move.address())) {
+            return new Done();
+        }
+        Optional<MemberAnswer> inUse = addressInUse(move.address());
+        if (inUse.isPresent() || present == null) {
+            return inUse.orElse(new Refused(move.id() + " is no member: add it"));
+        }
+        Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
+        return request(with(moved), "the others learn the address of " + move.id());
+    }
+
+    private Optional<MemberAnswer> addressInUse(String address) {
+        return host.members().stream()
+                .filter(each -> each.address().equals(address))
+                .findFirst()
+                .map(each -> new Refused(each.id() + " is at " + address));
+    }
+
+    private List<Member> with(Member changed) {
+        return host.members().stream()
+                .map(each -> each.id().equals(changed.id()) ? changed : each)
+                .toList();
+    }
+
+    /**
+     * Holds up a change after which too few voters would answer, and refuses it if they stay silent.
+     *
+     * @param changed the node that is removed, or gets its vote and cannot have voted yet
+     */
+    private Optional<MemberAnswer> lostMajority(List<Member> next, NodeId changed) {
+        Roster roster = new Configuration(0, 0, next).roster(self);
+        Map<NodeId, String> links = loop.links();
+        Set<NodeId> silent = new TreeSet<>(roster.voters());
+        silent.removeIf(each ->
+                each.equals(self) || each.equals(changed) || (CONNECTED.equals(links.get(each)) && isVoting(each)));
+        int answering = roster.voters().size() - silent.size();
+        if (answering >= roster.quorum()) {
+            silence = null;
+            return Optional.empty();
+        }
+        long now = NanoClock.nanos();
+        boolean lasts =
+                silence != null && silence.voters().equals(silent) && now - silence.lastNanos() < 2 * PATIENCE_NANOS;
+        silence = new Silence(silent, lasts ? silence.sinceNanos() : now, now);
+        String who = silent + (silent.size() == 1 ? " does" : " do") + " not answer";
+        if (now - silence.sinceNanos() < PATIENCE_NANOS) {
+            return Optional.of(new Wait(who));
+        }
+        return Optional.of(new Refused(who + ": after this change only " + answering + " of the voters "
+                + roster.voters() + " would, and a leader needs " + roster.quorum() + ". Start or remove " + silent
+                + " first; --force makes the change all the same"));
+    }
+
+    /** Asks the kernel for a change. Returns what it waits for now. */
+    private MemberAnswer request(List<Member> members, String step) {
+        Optional<String> reason = host.whyNotYet(new Configuration(0, 0, members).roster(self));
+        if (reason.isPresent()) {
+            return new Wait(reason.get());
+        }
+        host.ask(new ElectionAsk.ChangeMembers(members));
+        return new Wait(refused.isEmpty() ? step : inWords(refused));
+    }
+
+    private static String inWords(String reason) {
+        if (reason.startsWith("not-heard ")) {
+            return reason.substring("not-heard ".length()) + " must connect first";
+        } else if (reason.startsWith("not-stored-by ")) {
+            return "a majority must store the present members";
+        } else {
+            return reason.equals("does-not-lead") ? "the leader has just changed" : reason.replace('-', ' ');
+        }
+    }
+}

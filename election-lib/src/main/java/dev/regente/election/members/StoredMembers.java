@@ -1,0 +1,46 @@
+package dev.regente.election.members;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.protocol.Configuration.Member;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Relates the members that a node has stored to the settings that they override. */
+public final class StoredMembers {
+    private StoredMembers() {}
+
+    /** Returns the members in the form of the setting {@code peers}. */
+    public static String asPeers(List<Member> stored) {
+        List<String> peers = new ArrayList<>();
+        for (Member each : stored) {
+            String role = each.role() == Roster.Role.VOTER ? "" : "/" + MemberCodec.word(each.role());
+            String priority = each.priority() == 0 ? "" : "/priority=" + each.priority();
+            peers.add(each.id().number() + "=" + each.address() + role + priority);
+        }
+        return String.join(",", peers);
+    }
+
+    /**
+     * Returns a warning, with the command that helps, for each setting of a node that its stored members override.
+     *
+     * @param settings this node as its settings describe it
+     */
+    public static List<String> overrides(Member settings, List<Member> stored) {
+        NodeId self = settings.id();
+        String place = self.number() + "=" + settings.address();
+        Optional<Member> own =
+                stored.stream().filter(each -> each.id().equals(self)).findFirst();
+        List<String> warnings = new ArrayList<>();
+        if (own.isPresent() && !own.get().address().equals(settings.address())) {
+            warnings.add("the other nodes look for it at " + own.get().address() + ", and its settings say "
+                    + settings.address() + ": start it with the former, or give the command: move " + place);
+        }
+        if (settings.votes() && !own.map(Member::votes).orElse(false)) {
+            warnings.add("its settings give it a vote, but the stored members override them, and give it none. For a"
+                    + " vote, give the command: add " + place);
+        }
+        return warnings;
+    }
+}

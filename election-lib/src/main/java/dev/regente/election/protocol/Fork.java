@@ -1,0 +1,38 @@
+package dev.regente.election.protocol;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.History.Step;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Two configurations whose histories no cluster with intact disks can produce together (rule R15).
+ *
+ * @param soleVoter the only voter of the last version that both share: its disk has forgotten one of the branches. Null if that version
+ *     had several voters, or is not known
+ */
+public record Fork(@Nullable NodeId soleVoter) {
+
+    /** Returns the fork of two configurations; empty if they may belong to one cluster, as far as their histories show. */
+    public static Optional<Fork> of(Configuration a, Configuration b) {
+        long lower = Math.min(a.version(), b.version());
+        long shared = lower;
+        // the first difference counts: two branches may arrive at the same members again
+        for (long version = lower; version >= lower - History.MOST_STEPS; version--) {
+            shared = differ(a.step(version), b.step(version)) ? version - 1 : shared;
+        }
+        if (shared == lower) {
+            return Optional.empty();
+        }
+        Step last = a.step(shared);
+        NodeId soleVoter = last != null && last.equals(b.step(shared)) ? last.soleVoter() : null;
+        // a leader may fail before a majority has its last change, and the next leader may make another one
+        Configuration older = a.id().compareTo(b.id()) < 0 ? a : b;
+        boolean isLostChange = shared == older.version() - 1 && a.term() != b.term() && soleVoter == null;
+        return isLostChange ? Optional.empty() : Optional.of(new Fork(soleVoter));
+    }
+
+    private static boolean differ(@Nullable Step a, @Nullable Step b) {
+        return a != null && b != null && !a.equals(b);
+    }
+}

@@ -1,0 +1,306 @@
+package dev.regente.election;
+
+import static dev.regente.election.Await.await;
+import static dev.regente.election.Await.awaitExplanation;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.tcp.LoopbackPorts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests rule R15 over real sockets and disks: after a change of the members, an old or empty disk comes back. */
+class StaleDiskIT {
+    @TempDir
+    Path directory;
+
+    private final Map<Integer, Election> running = new TreeMap<>();
+    /** Such as {@code 2 ignores n1}. */
+    private final ConcurrentSkipListSet<String> ignoring = new ConcurrentSkipListSet<>();
+
+    private String[] addresses;
+
+    /** The disk with which the first node comes back. */
+    enum Disk {
+        EMPTY,
+        /** From before the first change. */
+        FIRST,
+        /** It lists the second node as an observer: with a new term its members look newer, and it sends heartbeats there. */
+        WITH_OBSERVER,
+        /** The same, and an operator makes more changes on it than the others have made. */
+        CHANGED_AGAIN
+    }
+
+    @BeforeEach
+    void chooseAddresses() throws Exception {
+        addresses = LoopbackPorts.peers(9).replaceAll("\\d=", "").split(",");
+    }
+
+    @AfterEach
+    void closeAll() {
+        running.values().forEach(Election::close);
+    }
+
+    /** A negative number stands for an observer. */
+    private String peers(int... ids) {
+        return IntStream.of(ids)
+                .mapToObj(id -> Math.abs(id) + "=" + address(Math.abs(id)) + (id < 0 ? "/observer" : ""))
+                .collect(Collectors.joining(","));
+    }
+
+    private String address(int id) {
+        return addresses[id - 1];
+    }
+
+    private ElectionBuilder node(int id, String peers) {
+        return Election.builder("stale")
+                .node(id)
+                .peers(peers)
+                .heartbeat(Duration.ofMillis(50))
+                .timeout(Duration.ofMillis(500))
+                .withoutWarmUp()
+                .listener(event -> {
+                    if (event.kind() == ElectionEvent.Kind.EXPLAIN
+                            && event.explanation().key().equals("other-history")) {
+                        ignoring.add(id + " ignores "
+                                + event.explanation().details().get(0).value());
+                    }
+                })
+                .data(directory.resolve("n" + id));
+    }
+
+    private Election start(int id, ElectionBuilder node) throws Exception {
+        running.put(id, node.build().start());
+        return running.get(id);
+    }
+
+    private Election start(int id, String peers) throws Exception {
+        return start(id, node(id, peers));
+    }
+
+    private void stop(int... ids) {
+        IntStream.of(ids).forEach(id -> running.remove(id).close());
+    }
+
+    private void move(String from, String to) throws IOException {
+        Files.move(directory.resolve(from), directory.resolve(to));
+    }
+
+    private void saveCopy(int id) throws IOException {
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(directory.resolve("n" + id))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+    }
+
+    /** Waits until one of these nodes leads, and all others of them vote for it. */
+    private void awaitLeaderAmong(int... ids) throws Exception {
+        List<Election> nodes = IntStream.of(ids).mapToObj(running::get).toList();
+        await(
+                () -> {
+                    Election leader =
+                            nodes.stream().filter(Election::isLeader).findAny().orElse(null);
+                    // the leader still counts the last acknowledgement of a node that has just restarted
+                    return leader != null
+                            && nodes.stream()
+                                    .allMatch(each -> each.leadership().leader().isPresent()
+                                            && each.whyMute().isEmpty())
+                            && voting(leader)
+                                    .containsAll(IntStream.of(ids).boxed().toList());
+                },
+                () -> nodes.stream().map(Election::explain).toList());
+    }
+
+    private List<Integer> voting(Election leader) throws Exception {
+        int id = leader.config().self().number();
+        try {
+            return Election.builder("stale").peers(peers(id)).members().list().stream()
+                    .filter(each -> each.role() == Role.VOTER
+                            && each.state().equals(each.id() == id ? "leads, answers" : "connected"))
+                    .map(Members.Member::id)
+                    .toList();
+        } catch (Members.RefusedException e) {
+            return List.of();
+        }
+    }
+
+    private List<Integer> membersOf(int id) {
+        return running.get(id).control().members().keySet().stream()
+                .map(each -> each.id().number())
+                .sorted()
+                .toList();
+    }
+
+    /** Makes a node that does not run an observer: the command is interrupted when it waits for the connection. */
+    private void addObserver(int leader, int id) throws Exception {
+        try {
+            running.get(leader).members().add(id, address(id), step -> {
+                if (step.contains("must connect")) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        } catch (InterruptedException e) {
+            assertThat(membersOf(leader)).contains(id);
+        }
+    }
+
+    /** With the lower number the stale node is called as always; with the higher one, only because the others miss it. */
+    @ParameterizedTest
+    @CsvSource({"EMPTY, 1", "EMPTY, 9", "FIRST, 1", "FIRST, 9", "WITH_OBSERVER, 1", "CHANGED_AGAIN, 9"})
+    void staleNodeStopsWhenItMeetsTheOthersUntilItIsReplaced(Disk disk, int first) throws Exception {
+        start(first, peers(first));
+        awaitLeaderAmong(first);
+        if (disk != Disk.FIRST) {
+            addObserver(first, 2);
+        }
+        stop(first);
+        saveCopy(first);
+        start(first, peers(first));
+        for (int id : new int[] {2, 3}) {
+            start(id, peers(first, -id));
+            running.get(first).members().add(id, address(id), step -> {});
+        }
+        awaitLeaderAmong(first, 2, 3);
+        stop(first, 2, 3);
+
+        move("n" + first, "lost");
+        if (disk != Disk.EMPTY) {
+            move("copy", "n" + first);
+        }
+        Election stale = start(first, peers(first));
+        awaitLeaderAmong(first);
+        for (int id = 4; disk == Disk.CHANGED_AGAIN && id <= 8; id++) {
+            addObserver(first, id);
+        }
+        start(2, peers(first, -2));
+        awaitExplanation(stale, "its disk is stale");
+        assertThat(stale.isLeader()).isFalse();
+        start(3, peers(first, -3));
+        awaitLeaderAmong(2, 3);
+        assertThat(membersOf(2)).containsExactlyInAnyOrder(first, 2, 3).isEqualTo(membersOf(3));
+
+        // it remembers that while nobody can tell it again
+        stop(first, 2, 3);
+        awaitExplanation(start(first, peers(first)), "its disk is stale");
+        stop(first);
+
+        // its settings still name it as the only voter
+        start(2, peers(first, -2));
+        start(3, peers(first, -3));
+        move("n" + first, "stale");
+        start(first, node(first, peers(first)).replacesLostDisk(false));
+        awaitLeaderAmong(first, 2, 3);
+        stop(2);
+        awaitLeaderAmong(first, 3);
+    }
+
+    /** Node 3 is a voter of the earlier cluster, and node 4 was removed from it. Both have later members and terms. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void restoredClusterIgnoresTheMachinesFromBefore(boolean alone) throws Exception {
+        for (int id : new int[] {1, 2, 4}) {
+            start(id, peers(1, 2, 4));
+        }
+        awaitLeaderAmong(1, 2, 4);
+        start(3, peers(1, 2, 4, -3));
+        running.get(1).members().add(3, address(3), step -> {});
+        running.get(1).members().remove(4, step -> {});
+        awaitExplanation(running.get(4), "no-member-any-more");
+        stop(1, 2, 3, 4);
+        move("n1", "old1");
+        move("n2", "old2");
+
+        int[] restored = alone ? new int[] {1} : new int[] {1, 2};
+        start(3, peers(1, 2, 4, -3));
+        start(4, peers(1, 2, 4));
+        // the second time node 4, which only observes, knows the new disks
+        for (int start = 1; start <= 2; start++) {
+            ignoring.clear();
+            for (int id : restored) {
+                start(id, node(id, peers(restored)).restored());
+            }
+            awaitLeaderAmong(restored);
+            // a node that has just got its vote examines the next message
+            running.get(1).control().isolate(true);
+            running.get(1).control().isolate(false);
+            await(() -> ignoring.containsAll(List.of("1 ignores n3", "1 ignores n4")), () -> ignoring);
+            awaitLeaderAmong(restored);
+            assertThat(membersOf(1)).hasSize(restored.length);
+            stop(restored);
+        }
+    }
+
+    /** The copy of 3 is from its time as an observer, and knows the disk that 2 has lost since. */
+    @Test
+    void oldCopyThatIsNoMajorityAsksAllVotersAndVotesAgain() throws Exception {
+        start(1, peers(1, 2));
+        start(2, peers(1, 2));
+        awaitLeaderAmong(1, 2);
+        start(3, peers(1, 2, -3));
+        await(() -> running.get(3).explain().toString().contains("not among"));
+        stop(3);
+        saveCopy(3);
+        start(3, peers(1, 2, -3));
+        running.get(1).members().add(3, address(3), step -> {});
+        awaitLeaderAmong(1, 2, 3);
+        stop(2, 3);
+
+        move("n3", "lost3");
+        move("copy", "n3");
+        awaitExplanation(start(3, peers(1, 2, -3)), "waits for the records of [n2]");
+        start(2, peers(1, 2));
+        awaitLeaderAmong(1, 2, 3);
+
+        stop(3);
+        saveCopy(3);
+        start(3, peers(1, 2, -3));
+        stop(2);
+        move("n2", "lost2");
+        start(2, node(2, peers(1, 2)).replacesLostDisk(false));
+        awaitLeaderAmong(1, 2, 3);
+        stop(3);
+        move("n3", "lost3-again");
+        move("copy", "n3");
+        start(3, peers(1, 2, -3));
+        awaitLeaderAmong(1, 2, 3);
+        stop(1);
+        awaitLeaderAmong(2, 3);
+    }
+
+    /** The stored members still name the disk with which 3 was added when 2 is replaced. */
+    @Test
+    void addedVoterIsReplacedThoughItsSettingsListItAsAnObserver() throws Exception {
+        start(1, peers(1, 2));
+        start(2, peers(1, 2));
+        start(3, peers(1, 2, -3));
+        running.get(1).members().add(3, address(3), step -> {});
+        awaitLeaderAmong(1, 2, 3);
+        stop(3);
+        move("n3", "lost");
+        start(3, node(3, peers(1, 2, -3)).replacesLostDisk(false));
+        awaitLeaderAmong(1, 2, 3);
+        stop(2);
+        move("n2", "lost2");
+        start(2, node(2, peers(1, 2)).replacesLostDisk(false));
+        awaitLeaderAmong(1, 2, 3);
+        stop(1);
+        awaitLeaderAmong(2, 3);
+    }
+}

@@ -1,0 +1,63 @@
+package dev.regente.election.members;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.tcp.MeshException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Only node 1 is given. Node 2 does not answer, and node 3 leads. */
+class MemberClientTest {
+    private static final String OF_LEADER = "members\n2 voter b:2 connection refused\n3 voter c:3 leads, answers";
+    private static final MemberRequest.Remove REMOVE = new MemberRequest.Remove(NodeId.of(2), false);
+
+    private final Map<String, String> answers = new TreeMap<>(Map.of("c:3 members", OF_LEADER, "c:3 remove 2", "done"));
+    private final MemberClient client = new MemberClient(Map.of(NodeId.of(1), "a:1"), (node, address, question) -> {
+        String answer = answers.get(address + " " + question);
+        if (answer == null) {
+            throw new MeshException("connection refused");
+        }
+        return answer;
+    });
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "members\n1 voter a:1 answers\n2 voter b:2 unknown here\n3 voter c:3 unknown here",
+                "members\n1 voter a:1 answers\n2 voter b:2 leads, connected\n3 voter c:3 connected",
+                "members\n1 voter a:1 answers\n3 voter c:3 leads, connected",
+                "outside 2=b:2,3=c:3"
+            })
+    void leaderIsFoundWhateverTheFirstNodeBelieves(String ofFirstNode) throws Exception {
+        answers.put("a:1 members", ofFirstNode);
+        assertThat(client.change(REMOVE, step -> {})).isEqualTo(new MemberAnswer.Done());
+        assertThat(MemberCodec.encode(client.list())).isEqualTo(OF_LEADER);
+    }
+
+    @Test
+    void withoutLeaderTheListIsThatOfTheFirstMemberAndAChangeWaits() throws Exception {
+        String ofFirstNode = "members\n1 voter a:1 answers\n3 voter c:3 connected";
+        answers.put("a:1 members", ofFirstNode);
+        answers.remove("c:3 members");
+        assertThat(MemberCodec.encode(client.list())).isEqualTo(ofFirstNode);
+        List<String> steps = new ArrayList<>();
+        MemberAnswer answer = client.change(REMOVE, step -> {
+            steps.add(step);
+            answers.put("c:3 members", OF_LEADER);
+        });
+        assertThat(answer).isEqualTo(new MemberAnswer.Done());
+        assertThat(steps).containsExactly(MemberAnswer.Wait.NO_LEADER.reason());
+    }
+
+    @Test
+    void silenceOfAllIsNamed() throws Exception {
+        assertThat(client.change(REMOVE, step -> {}))
+                .isEqualTo(new MemberAnswer.Refused("no node answers; n1 at a:1: connection refused"));
+    }
+}

@@ -1,0 +1,169 @@
+package dev.regente.sales.server;
+
+import static dev.regente.sales.server.TestCluster.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sales.log.ReplicatedLog;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+
+/** What comes after a change of the members: old disks, restores, and options that are out of date. */
+class AfterChangeIT {
+    /** The sales of the demonstration. */
+    private static final int SAMPLES = 9;
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    @BeforeEach
+    void choosePorts() throws Exception {
+        cluster = new TestCluster(directory, 3, ReplicatedLog.Settings.DEFAULTS, id -> List.of());
+    }
+
+    @AfterEach
+    void stopAll() {
+        cluster.close();
+    }
+
+    /** A negative number stands for an observer. */
+    private String peers(int... ids) {
+        String[] all = cluster.peers.split(",", -1);
+        return IntStream.of(ids)
+                .mapToObj(id -> all[Math.abs(id) - 1] + (id < 0 ? "/observer" : ""))
+                .collect(Collectors.joining(","));
+    }
+
+    private void add(int asked, int id) throws Exception {
+        cluster.node(asked).election().members().add(id, peers(id).substring(2), step -> {});
+    }
+
+    private void stop(int... ids) {
+        IntStream.of(ids).forEach(cluster::stop);
+    }
+
+    private void awaitSales(int count, int... ids) throws Exception {
+        for (int id : ids) {
+            await(
+                    "node " + id + " has " + count + " sales",
+                    () -> cluster.node(id).database().read(view -> view.lastSeq()) == SAMPLES + count);
+        }
+    }
+
+    private static void run(Object... words) {
+        String[] arguments = Stream.of(words).map(Object::toString).toArray(String[]::new);
+        assertThat(new CommandLine(new ServerCommand()).execute(arguments)).isZero();
+    }
+
+    /** The old copy lists node 2, so its coordinator sends its own entries there, under a higher term. */
+    @Test
+    void staleCoordinatorStopsAndNeitherSideLosesSales() throws Exception {
+        cluster.start(1, peers(1));
+        cluster.record("before");
+        try {
+            cluster.node(1).election().members().add(2, peers(2).substring(2), step -> {
+                if (step.contains("must connect")) {
+                    Thread.currentThread().interrupt();
+                }
+            });
+        } catch (InterruptedException e) {
+            stop(1);
+        }
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(cluster.data(1))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+        }
+        cluster.start(1, peers(1));
+        for (int id = 2; id <= 3; id++) {
+            cluster.start(id, peers(1, -id));
+            add(1, id);
+        }
+        cluster.record("of-the-cluster");
+        awaitSales(2, 2, 3);
+        await("node 3 has its vote", () -> cluster.node(3).log().status().nodes().stream()
+                .allMatch(node -> node.role().equals("voter")));
+        stop(1, 2, 3);
+
+        Files.move(cluster.data(1), directory.resolve("lost"));
+        Files.move(copy, cluster.data(1));
+        cluster.start(1, peers(1));
+        for (String sale : List.of("alone-1", "alone-2", "alone-3")) {
+            cluster.record(sale);
+        }
+        cluster.start(2, peers(1, -2));
+        cluster.start(3, peers(1, -3));
+        await("node 1 has stopped", () -> cluster.node(1).log().trouble().isPresent());
+        assertThat(cluster.node(1).log().trouble().orElseThrow()).contains("stale", "up to entry");
+        assertThat(cluster.serves(1)).isFalse();
+        cluster.record("afterwards");
+        awaitSales(3, 2, 3);
+        awaitSales(4, 1);
+    }
+
+    @Test
+    void restoreTakesTheMembersOfTheBackupOnlyIfTheOptionsNameARemovedVoter() throws Exception {
+        cluster.start(1, peers(1, 2));
+        cluster.start(2, peers(1, 2));
+        cluster.start(3, peers(1, 2, -3));
+        add(2, 3);
+        cluster.node(2).election().members().remove(1, step -> {});
+        cluster.record("saved");
+        awaitSales(1, 2);
+        stop(1, 2, 3);
+        Path backup = directory.resolve("backup.db");
+        run("backup", "--data", cluster.data(2), "--to", backup);
+
+        // the removed machine still runs, and calls the members that it knows
+        cluster.start(1, peers(1, 2));
+        for (int id = 2; id <= 3; id++) {
+            Files.move(cluster.data(id), directory.resolve("old" + id));
+            run("restore", "--from", backup, "--data", cluster.data(id), "--id", id);
+        }
+        cluster.start(2, peers(1, 2));
+        cluster.start(3, peers(1, 2, -3));
+        cluster.record("of-two");
+        awaitSales(2, 2, 3);
+        stop(2, 3);
+
+        // node 3 comes back from before the restore, and node 2 is meant to be alone
+        Files.move(cluster.data(2), directory.resolve("restored2"));
+        Files.move(cluster.data(3), directory.resolve("restored3"));
+        Files.move(directory.resolve("old3"), cluster.data(3));
+        run("restore", "--from", backup, "--data", cluster.data(2), "--id", 2);
+        cluster.start(3, peers(1, 2, -3));
+        cluster.start(2, peers(2));
+        await(
+                "they have met",
+                () -> cluster.node(3).election().explain().toString().contains("strange disk"));
+        cluster.record("of-one-1");
+        cluster.record("of-one-2");
+        awaitSales(3, 2);
+        awaitSales(1, 3);
+    }
+
+    @Test
+    void voterThatWasOnceStartedAsAnObserverVotesWithCorrectedOptions() throws Exception {
+        cluster.start(3, peers(1, 2, -3));
+        cluster.start(1, peers(1, 2, 3));
+        cluster.start(2, peers(1, 2, 3));
+        cluster.record("first");
+        stop(3);
+        cluster.start(3, peers(1, 2, 3));
+        await("the principal coordinates", () -> cluster.serves(3));
+        stop(1);
+        cluster.record("second");
+        awaitSales(2, 2, 3);
+    }
+}

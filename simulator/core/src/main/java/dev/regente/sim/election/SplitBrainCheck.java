@@ -1,0 +1,57 @@
+package dev.regente.sim.election;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import java.util.List;
+
+/**
+ * Checks {@code one-leader-once-connected} (R15): two leaders, of which one counts the other as a member, are not connected for long.
+ * Unlike the other checks it is also claimed when an old or empty disk has been a majority by itself.
+ */
+final class SplitBrainCheck implements Checker {
+    private final long boundNanos;
+    /** The two leaders that are connected; empty if there are none. */
+    private List<NodeId> leaders = List.of();
+
+    private long sinceNanos;
+
+    SplitBrainCheck(long boundNanos) {
+        this.boundNanos = boundNanos;
+    }
+
+    @Override
+    public void after(Occurrence occurrence, World world) {
+        List<NodeId> now = connectedLeaders(world);
+        if (!now.equals(leaders)) {
+            leaders = now;
+            sinceNanos = world.now();
+        } else if (!now.isEmpty() && world.now() - sinceNanos > boundNanos) {
+            sinceNanos = world.now();
+            world.violation("one-leader-once-connected", now.get(0), now.get(0) + " and " + now.get(1) + " both lead");
+        }
+    }
+
+    private static List<NodeId> connectedLeaders(World world) {
+        for (NodeId node : world.nodes()) {
+            if (!ElectionChecks.leads(node, world)) {
+                continue;
+            }
+            Configuration members = world.kernel(node, ElectionProgram.PART, ElectionKernel.class)
+                    .configuration();
+            for (NodeId other : world.nodes()) {
+                if (!other.equals(node)
+                        && ElectionChecks.leads(other, world)
+                        && members != null
+                        && members.member(other).isPresent()
+                        && world.connected(node, other)) {
+                    return List.of(node, other);
+                }
+            }
+        }
+        return List.of();
+    }
+}
