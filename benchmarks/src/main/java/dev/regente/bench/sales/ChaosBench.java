@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         name = "chaos",
         description = "Injects faults into sales servers, while clients record and look, and judges what those saw:"
                 + " linearizable, nothing lost, nothing doubled. Servers are killed, paused, cut off and kept busy, get old"
-                + " copies of their disks, full heaps and, if Debian's package faketime is installed, clocks that are a day"
+                + " copies of their disks or lose them, get full heaps and, if Debian's package faketime is installed, clocks that are a day"
                 + " ahead.",
         mixinStandardHelpOptions = true,
         sortOptions = false,
@@ -49,6 +49,7 @@ public final class ChaosBench extends Measurement {
             names = "--replace",
             description = {
                 "Replace every machine once while the cluster runs: three nodes grow to five and shrink to three.",
+                "After each change a node loses its disk, or gets it back as it was before.",
                 "The links between the nodes have no faults then."
             })
     private boolean replaces;

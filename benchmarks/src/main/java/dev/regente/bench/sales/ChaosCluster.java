@@ -37,6 +37,9 @@ final class ChaosCluster implements AutoCloseable {
     private final boolean replacesMachines;
     private volatile List<Integer> members;
     private final Set<Integer> killed = new TreeSet<>();
+    /** The killed nodes whose disk must be replaced before they start. */
+    private final Set<Integer> lost = new TreeSet<>();
+
     private final Set<Integer> paused = new TreeSet<>();
     private final Set<Integer> filled = new TreeSet<>();
     /** The nodes whose heap was full since all were ready: such a node may end, to be started again. */
@@ -197,6 +200,13 @@ final class ChaosCluster implements AutoCloseable {
         }
     }
 
+    /** Kills a node, and deletes its directory. */
+    void loseDisk(int id) throws IOException {
+        kill(id);
+        copies.lose(id);
+        lost.add(id);
+    }
+
     void addMisbehavingClients(int id, MisbehavingClients.Kind kind) {
         misbehaving.add(new MisbehavingClients(servers.port(id), kind));
     }
@@ -220,6 +230,12 @@ final class ChaosCluster implements AutoCloseable {
             freeHeap(id);
         }
         filled.clear();
+        for (int id : lost) {
+            servers.replaceDisk(id);
+            // the others refuse every copy of the lost disk from now on
+            copies.save(id);
+        }
+        lost.clear();
         for (int id : killed) {
             servers.processes().start(id);
         }

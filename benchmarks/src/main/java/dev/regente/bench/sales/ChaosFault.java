@@ -51,6 +51,8 @@ enum ChaosFault {
     OLD_FOLDER(
             "killed, and its directory replaced by an earlier copy",
             (cluster, node, random) -> cluster.restoreCopy(node, false)),
+    LOST_DISK(
+            "killed, its disk lost, and replaced with node replace", (cluster, node, random) -> cluster.loseDisk(node)),
     FULL_HEAP("its heap is full", (cluster, node, random) -> cluster.fillHeap(node)),
     CLOCK_AHEAD("its wall clock is a day ahead", (cluster, node, random) -> cluster.setClockAhead(node, 1)),
 
@@ -64,6 +66,12 @@ enum ChaosFault {
     static final List<ChaosFault> OF_DATABASE = List.of(DATABASE_REFUSES, DATABASE_FULL, DATABASE_READ_ONLY);
     static final List<ChaosFault> OF_NODE =
             Stream.of(values()).filter(fault -> !OF_DATABASE.contains(fault)).toList();
+
+    /** The faults from which a node recovers only with the help of all others. */
+    static final List<ChaosFault> NEED_ALL_OTHERS = List.of(OLD_DISK, LOST_DISK);
+
+    /** The faults after which a node has forgotten something. */
+    static final List<ChaosFault> OF_DISKS = List.of(OLD_FOLDER, LOST_DISK, OLD_DISK);
 
     /** The faults of the links between nodes. */
     static final List<ChaosFault> OF_LINKS = List.of(ISOLATED, DEAF, MUTE, SWALLOWED, PAIR, RESET);

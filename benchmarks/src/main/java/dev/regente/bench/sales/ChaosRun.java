@@ -118,8 +118,8 @@ final class ChaosRun {
                     && System.nanoTime() - begin >= nanos * changed.size() / changes.size()) {
                 change(changes.get(changed.size()));
             }
-            boolean oldDisk = injectOnce();
-            if (oldDisk || random.nextInt(4) != 0) {
+            boolean ofDisk = injectOnce(true);
+            if (ofDisk || random.nextInt(4) != 0) {
                 awaitReady();
                 if (random.nextInt(4) == 0) {
                     cluster.saveCopy(
@@ -130,21 +130,35 @@ final class ChaosRun {
         }
     }
 
-    /** Changes the members, and injects a fault meanwhile every second time. */
+    /**
+     * Changes the members, and injects a fault meanwhile every second time. Afterwards one of the nodes that have stayed loses its disk, or
+     * gets it back as it was before the change.
+     */
     private void change(MachineChange change) throws IOException, InterruptedException {
         awaitReady();
+        List<Integer> stay = cluster.others(change.node());
+        int forgets = stay.get(random.nextInt(stay.size()));
+        cluster.saveCopy(forgets);
         boolean undisturbed = changed.size() % 2 == 0;
         long began = System.nanoTime();
         CompletableFuture<Void> done = change.begin(cluster);
         if (!undisturbed) {
-            injectOnce();
+            // a node that leaves is not ready again
+            injectOnce(change.joins());
         }
         change.end(cluster, done);
         changed.add(new Changed(change, undisturbed, began, System.nanoTime()));
+        awaitReady();
+        inject(Map.of(forgets, ChaosFault.OF_DISKS.get(changed.size() % ChaosFault.OF_DISKS.size())), false);
+        awaitReady();
     }
 
-    /** Injects faults into a minority of the nodes, or into the database, for a while. Returns whether one was an old disk. */
-    private boolean injectOnce() throws IOException, InterruptedException {
+    /**
+     * Injects faults into a minority of the nodes, or into the database, for a while. Returns whether one was an old or lost disk.
+     *
+     * @param allStay whether no node is leaving
+     */
+    private boolean injectOnce(boolean allStay) throws IOException, InterruptedException {
         int coordinator = cluster.coordinator();
         Map<Integer, ChaosFault> faults = new TreeMap<>();
         boolean database = cluster.database() != null && random.nextInt(3) == 0;
@@ -160,16 +174,24 @@ final class ChaosRun {
             List<ChaosFault> possible = ChaosFault.OF_NODE.stream()
                     .filter(fault -> fault != ChaosFault.CLOCK_AHEAD || cluster.hasClocks())
                     .filter(fault -> !cluster.replacesMachines() || !ChaosFault.OF_LINKS.contains(fault))
+                    .filter(fault -> allStay || !ChaosFault.NEED_ALL_OTHERS.contains(fault))
                     .toList();
             nodes.subList(0, 1 + random.nextInt(minority)).forEach(node -> faults.put(node, pick(possible)));
         }
-        boolean oldDisk = faults.containsValue(ChaosFault.OLD_DISK);
-        if (oldDisk) {
+        boolean ofDisk = faults.values().stream().anyMatch(ChaosFault.NEED_ALL_OTHERS::contains);
+        if (ofDisk) {
             // only the others can tell such a node what it has forgotten, so all of them must run
-            faults.values().removeIf(fault -> fault != ChaosFault.OLD_DISK);
+            faults.values().retainAll(ChaosFault.NEED_ALL_OTHERS);
             faults.keySet().retainAll(List.of(faults.keySet().iterator().next()));
             awaitReady();
         }
+        inject(faults, database);
+        return ofDisk;
+    }
+
+    /** Injects these faults, by node, and undoes them after a while. */
+    private void inject(Map<Integer, ChaosFault> faults, boolean database) throws IOException, InterruptedException {
+        int coordinator = cluster.coordinator();
         long began = System.nanoTime();
         for (Map.Entry<Integer, ChaosFault> each : faults.entrySet()) {
             each.getValue().inject(cluster, each.getKey(), random);
@@ -179,7 +201,6 @@ final class ChaosRun {
         long ended = System.nanoTime();
         faults.forEach((node, fault) ->
                 injected.add(new Injected(fault, database || node == coordinator, faults.size() == 1, began, ended)));
-        return oldDisk;
     }
 
     private ChaosFault pick(List<ChaosFault> faults) {

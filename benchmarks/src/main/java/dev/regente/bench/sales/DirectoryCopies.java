@@ -32,6 +32,11 @@ final class DirectoryCopies {
         copy(data(node), copy(node));
     }
 
+    /** Deletes the directory of a node. */
+    void lose(int node) throws IOException {
+        delete(data(node));
+    }
+
     /** Restores the copy in new files, as from a backup of the directory. */
     void restoreFolder(int node) throws IOException {
         delete(data(node));

@@ -5,6 +5,7 @@ import dev.regente.bench.tool.Pause;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntFunction;
@@ -20,6 +21,7 @@ public final class SalesCluster implements AutoCloseable {
 
     private static final long READY_NANOS = 180_000_000_000L;
 
+    private final Path directory;
     private final int size;
     private final List<Integer> electionPorts;
     private final List<Integer> httpPorts;
@@ -37,6 +39,7 @@ public final class SalesCluster implements AutoCloseable {
 
     /** @param joining how many nodes can join later; they first observe */
     SalesCluster(Path directory, int size, int joining) throws IOException {
+        this.directory = directory;
         this.size = size;
         int all = size + joining;
         List<Integer> ports = FreePorts.find(2 * all);
@@ -92,6 +95,25 @@ public final class SalesCluster implements AutoCloseable {
         List<String> words =
                 Arguments.of("server", "--id", id, "--peers", peers.apply(id), "--http", http, "--data", data);
         return Arguments.of(words, "--demo-data", arguments.apply(id));
+    }
+
+    /** Lets an empty directory replace the lost disk of a node, as an operator does: with the peers that the node was installed with. */
+    void replaceDisk(int id) throws IOException, InterruptedException {
+        List<String> words = Arguments.of(
+                Arguments.of("node", "replace", "--cluster", "sales", "--safety", "tokens", "--id", id),
+                Arguments.of("--peers", peers.apply(id), "--data", directory.resolve("node-" + id)));
+        Path log = directory.resolve("replace-" + id + ".log");
+        Process command = new ProcessBuilder(ProcessCluster.java(List.of(), "dev.regente.cli.Main", words))
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            if (command.waitFor() != 0) {
+                throw new IOException("node replace has failed on node " + id + ": " + Files.readString(log));
+            }
+        } finally {
+            command.destroyForcibly();
+        }
     }
 
     /** Returns the processes, to be started, killed and paused. */
