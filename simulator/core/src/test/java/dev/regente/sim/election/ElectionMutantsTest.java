@@ -69,6 +69,6 @@ class ElectionMutantsTest {
         removed.add(Rule.DAMPED_RETURN);
         assertThat(removed).containsExactlyInAnyOrder(Rule.values());
         assertThat(Arrays.stream(Rule.values()).mapToInt(Rule::number).distinct())
-                .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14);
+                .containsExactly(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15);
     }
 }
