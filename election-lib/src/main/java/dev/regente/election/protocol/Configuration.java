@@ -4,14 +4,12 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Roster.Role;
 import dev.regente.election.kernel.Value;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -131,11 +129,10 @@ public record Configuration(long term, long version, List<Member> members, Histo
             text.append(each.id().number() + " " + each.role().name() + " " + each.address() + " " + each.identity());
             text.append('\n');
         }
-        CRC32C digest = new CRC32C();
-        digest.update(text.toString().getBytes(StandardCharsets.UTF_8));
         Set<NodeId> voters = voters();
         return new History.Step(
-                (int) digest.getValue(), voters.size() == 1 ? voters.iterator().next() : null);
+                text.toString().hashCode(),
+                voters.size() == 1 ? voters.iterator().next() : null);
     }
 
     /** The members as a node sees them. One that does not belong to them any more observes. */

@@ -63,6 +63,7 @@ const ScenarioTitles = {
     "smaller waves die out on a torus": "Num toro, as ondas menores se apagam",
     "the leader is cut off and only the hub is left": "O líder fica isolado, e só resta o nó central",
     "the region of the leader is cut off": "A região do líder fica isolada",
+    "an old disk leads alone after the cluster has grown": "Um disco antigo lidera sozinho depois que o cluster cresceu",
     "two changes of members elect two leaders": "Duas mudanças de votantes elegem dois líderes",
     "two dead in a row break the ring": "Dois vizinhos caídos quebram o anel",
     "two lists announce a dead node and a living one": "Duas listas anunciam um nó caído e um em execução",
