@@ -204,7 +204,7 @@ class OperationsPageIT {
     }
 
     private void replaceDisk(int id) {
-        assertThat(nodes.get(id).run(page.block("A machine is lost for good", 1, "N=" + id, "PEERS=" + presentPeers())))
+        assertThat(nodes.get(id).run(page.block("A machine is lost for good", 1, "N=" + id)))
                 .contains("done: this disk takes the place of the lost one");
     }
 
