@@ -1,7 +1,6 @@
 package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.regente.support.Programs;
 import java.io.PrintWriter;
@@ -87,9 +86,9 @@ class RunCommandIT {
         List<String> container = List.of(unshare, "--map-root-user", "--pid", "--kill-child", "--mount-proc");
         List<String> trial = new ArrayList<>(container);
         trial.add("true");
-        assumeThat(new ProcessBuilder(trial).start().waitFor())
-                .as("this user may create namespaces")
-                .isZero();
+        if (new ProcessBuilder(trial).start().waitFor() != 0) {
+            Programs.missing("this user may not create namespaces. To run this test: be root");
+        }
         assertThat(runAsProcess(container, "sleep 600 & exit 7")).isEqualTo(7);
     }
 

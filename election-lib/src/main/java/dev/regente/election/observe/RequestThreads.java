@@ -1,5 +1,6 @@
 package dev.regente.election.observe;
 
+import dev.regente.election.loop.NanoClock;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -33,12 +34,12 @@ final class RequestThreads implements Executor {
         Thread thread = new Thread(() -> run(request), name);
         thread.setDaemon(true);
         thread.start();
-        running.put(thread, System.nanoTime());
+        running.put(thread, NanoClock.nanos());
     }
 
     private void makeRoom() {
         Thread oldest = running.keySet().iterator().next();
-        long remaining = running.get(oldest) + GRACE_NANOS - System.nanoTime();
+        long remaining = running.get(oldest) + GRACE_NANOS - NanoClock.nanos();
         if (remaining <= 0) {
             running.remove(oldest);
             oldest.interrupt();

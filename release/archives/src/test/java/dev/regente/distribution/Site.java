@@ -1,7 +1,6 @@
 package dev.regente.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import dev.regente.support.Programs;
 import java.io.IOException;
@@ -40,11 +39,9 @@ final class Site implements AutoCloseable {
         Programs.require("curl", "apt-get install curl");
         Programs.require("openssl", "apt-get install openssl");
         Programs.require("systemd-analyze", "apt-get install systemd");
-        assumeThat(new ProcessBuilder("unshare", "--mount", "--net", "true")
-                        .start()
-                        .waitFor())
-                .as("the right to create namespaces, which root has")
-                .isZero();
+        if (new ProcessBuilder("unshare", "--mount", "--net", "true").start().waitFor() != 0) {
+            Programs.missing("this user may not create namespaces. To run this test: be root");
+        }
         directory = Files.createDirectory(temporary.resolve("site"));
         String archive = "regente-" + VERSION + ".tar.gz";
         Files.copy(ARCHIVES.resolve("target").resolve(archive), directory.resolve(archive));
