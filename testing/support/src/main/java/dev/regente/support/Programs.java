@@ -24,7 +24,11 @@ public final class Programs {
      * @param installation the command that installs it, such as {@code apt-get install mariadb-server}
      */
     public static Path require(String name, String installation) {
-        return find(name).orElseGet(() -> missing(name + " is not on the PATH. To run this test: " + installation));
+        Optional<Path> found = find(name);
+        if (found.isEmpty()) {
+            missing(name + " is not on the PATH. To run this test: " + installation);
+        }
+        return found.orElseThrow();
     }
 
     /** Looks on the PATH, and in {@code /usr/sbin}, where Debian puts servers and which is only on the PATH of root. */
@@ -40,12 +44,12 @@ public final class Programs {
     }
 
     /** Ends the calling test because the machine lacks something; the message says what to install. Never returns. */
-    public static <T> T missing(String message) {
+    public static void missing(String message) {
         if (Boolean.getBoolean(REQUIRED)) {
-            return Assertions.fail(message);
+            Assertions.fail(message);
         }
         // Surefire only counts skipped tests, and keeps the reasons in its XML files
         System.err.println("SKIPPED: " + message);
-        return Assumptions.abort(message);
+        Assumptions.abort(message);
     }
 }
