@@ -29,6 +29,8 @@ final class OrderSurvey {
             "\\b(sku|ean|gtin|ncm|cfop|produto|product|item|caixa|till|terminal|pdv|cliente"
                     + "|customer|cpf|cnpj|cep|zip|telefone|phone|lote|batch|settlement|ano|year|quantidade|quantity|qty|qtde?)\\b");
 
+    private static final Pattern INSTALMENT = Pattern.compile("\\b(parcela|instal+ment)\\b");
+
     private static final Pattern NUMBER = Pattern.compile("(?=.*\\d)[\\w#-]{3,40}");
 
     /** A column that may have the numbers of orders. */
@@ -56,6 +58,9 @@ final class OrderSurvey {
     private final List<Numbers> candidates = new ArrayList<>();
     private final List<Integer> unknown;
     private final List<Integer> prices;
+    /** Columns that tell the instalments of a sale apart; none if the amount is said to be that of the instalment. */
+    private final List<Integer> instalments;
+
     private final int amountColumn;
     private final int quantityColumn;
     private Survey.Entry last;
@@ -70,6 +75,9 @@ final class OrderSurvey {
         quantityColumn =
                 unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
         prices = unknown.stream().filter(columns::isPrice).toList();
+        instalments = isAboutInstalment(amountColumn)
+                ? List.of()
+                : unknown.stream().filter(this::isAboutInstalment).toList();
         List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
         unknown.stream()
                 .filter(index -> ORDER.matcher(columns.name(index)).matches())
@@ -79,6 +87,10 @@ final class OrderSurvey {
                 .filter(index -> !named.contains(index)
                         && !NO_ORDER.matcher(columns.name(index)).find())
                 .forEach(index -> candidates.add(new Numbers(index, false)));
+    }
+
+    private boolean isAboutInstalment(int index) {
+        return INSTALMENT.matcher(columns.name(index)).find();
     }
 
     /** Returns what the lines of one order have in common. Tills count their numbers anew in each store, and some on each day. */
@@ -116,7 +128,7 @@ final class OrderSurvey {
         last = entry;
     }
 
-    /** Returns the amount of the line above if that is another item under the same number, else zero. */
+    /** Returns the amount of the line above if that is another item or instalment under the same number, else zero. */
     private long amountAbove(Numbers column, String number, Survey.Entry entry) {
         if (last == null
                 || !number.equals(Columns.cell(last.cells(), column.index))
@@ -128,6 +140,10 @@ final class OrderSurvey {
     }
 
     private boolean isOtherItem(Survey.Entry entry) {
+        if (instalments.stream()
+                .anyMatch(index -> !Columns.cell(entry.cells(), index).equals(Columns.cell(last.cells(), index)))) {
+            return true;
+        }
         if (columns.has(Field.PRODUCT)) {
             return !Objects.equals(last.row().product(), entry.row().product());
         }

@@ -18,6 +18,8 @@ enum Sense {
     SALE(
             "(vend|vent)as?\\b.*|(sale|charge)s?\\b.*|(order|pedido|recebimento|settlement|receita|cobranca|capture|verkauf)s?"
                     + "|(payment|pagamento|pago|pix) (received|recebido|recibido|aprovado)|(order|website|mobile|express checkout) payment"),
+    /** A payment with the name of its sender, as a bank statement describes it. */
+    RECEIVED("((pix|ted|transferencia) recebid[ao]|recebimento (de )?pix|(payment|transfer) received)\\b.+"),
     /** A sale in a report on customers, but an expense in a list that also has "sale". */
     SALE_OR_EXPENSE("payment|pagamento|pago|purchase|compra|entrada"),
     /** A step in the life of an order that is, or will be, paid. */

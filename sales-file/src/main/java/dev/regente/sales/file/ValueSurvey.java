@@ -84,6 +84,8 @@ final class ValueSurvey {
         private final Topic topic;
         private final Map<String, Lines> values = new LinkedHashMap<>();
         private boolean hasMany;
+        /** Whether it describes the entries of a bank account, each of which may have a text of its own. */
+        private boolean isStatement;
 
         Column(int index, Topic topic) {
             this.index = index;
@@ -132,8 +134,8 @@ final class ValueSurvey {
             boolean isOfInterest =
                     switch (column.topic) {
                         case OTHER -> false;
-                        case DESCRIPTIONS -> !column.hasMany;
-                        case UNKNOWN -> !column.hasMany || meanings.covers(column.index);
+                        case DESCRIPTIONS -> !column.hasMany || column.isStatement;
+                        case UNKNOWN -> !column.hasMany || column.isStatement || meanings.covers(column.index);
                         default -> true;
                     };
             if (!isOfInterest && column.index != cause) {
@@ -180,10 +182,11 @@ final class ValueSurvey {
         if (lines != null) {
             return lines;
         }
+        Sense sense = meanings.sense(text);
+        column.isStatement |= sense == Sense.RECEIVED;
         if (column.values.size() >= MAX_VALUES) {
             column.hasMany = true;
-            Sense sense = meanings.sense(text);
-            if (meanings.meaning(column.index, text) != null) {
+            if (meanings.meaning(column.index, text) != null || (sense == Sense.RECEIVED && !isCause)) {
                 return null;
             }
             if (!isCause && (sense == Sense.UNKNOWN || sense == Sense.MOVEMENT)) {
@@ -258,18 +261,19 @@ final class ValueSurvey {
         boolean mayBeKinds = (column.topic == Topic.UNKNOWN || column.topic == Topic.DESCRIPTIONS)
                 && !column.hasMany
                 && values.stream().noneMatch(lines -> TextNormalizer.hasDigit(lines.text, '0'));
-        if (!isNamed && !mayBeKinds && !(isAnswered && column.topic == Topic.UNKNOWN)) {
+        if (!isNamed && !mayBeKinds && !column.isStatement && !(isAnswered && column.topic == Topic.UNKNOWN)) {
             return lines -> false;
         }
         boolean hasSales = any(values, Sense.SALE);
-        boolean hasPayments = !hasSales && any(values, Sense.PAYMENT);
-        boolean hasKnown = isNamed
+        boolean hasPayments = !hasSales && !column.isStatement && any(values, Sense.PAYMENT);
+        boolean hasKinds = isNamed
                 ? hasSales
                         || any(values, Sense.BACK)
                         || any(values, Sense.OTHER_ENTRY)
                         || any(values, Sense.SALE_OR_EXPENSE)
                         || any(values, Sense.PROGRESS)
                 : values.stream().anyMatch(lines -> Sense.isKindOfEntry(lines.text));
+        boolean hasKnown = hasKinds || column.isStatement;
         boolean showsSign = column.topic == Topic.KINDS
                 || (column.topic != Topic.DESCRIPTIONS && !hasPayments && goesWithSign(column.values.values()));
         boolean hasNegativeKind = showsSign && values.stream().anyMatch(lines -> isNegativeKind(lines));
@@ -280,6 +284,7 @@ final class ValueSurvey {
             }
             return switch (meanings.sense(lines.text)) {
                 case NOTHING, SALE, PROGRESS, PAYMENT -> false;
+                case RECEIVED -> hasSales && hasKinds;
                 // known words, which the lists do not apply to every column
                 case BACK -> hasKnown && lines.whole > 0;
                 case OTHER_ENTRY -> lines.counted > 0 && (hasKnown || isNegative || isAnswered);

@@ -113,6 +113,21 @@ class ExportsTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"Descrição", "Histórico"})
+    void otherEntryAmongManyPaymentsOfBankStatementIsFound(String heading) throws Exception {
+        StringBuilder text = new StringBuilder(heading + ";Valor");
+        for (int i = 0; i < 500; i++) {
+            text.append("/Pix recebido de cliente ").append(i).append(";1,00");
+        }
+        byte[] withSavings = file(text + "/Resgate CDB;900,00");
+
+        assertThat(Upload.result(file(text.toString()), List.of())).isEqualTo("500 sales, 500.00");
+        assertThat(Upload.result(withSavings, List.of())).isEqualTo("asks values " + heading);
+        assertThat(Upload.result(withSavings, List.of("skip=" + heading + "=*")))
+                .isEqualTo("500 sales, 500.00");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"skip=Typ=Bônus", "column=date=#4", "once-per=Pedido"})
     void answerAboutMissingColumnIsRefused(String answer) throws Exception {
         assertThat(Upload.result(file(KINDS), List.of(answer))).isEqualTo("file-no-column");
