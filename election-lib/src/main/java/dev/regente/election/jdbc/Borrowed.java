@@ -18,6 +18,7 @@ public final class Borrowed implements AutoCloseable {
     private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
 
     private static final int MAX_CAUSES = 20;
+    private static final int MAX_BORROWS = 3;
 
     private final Connection connection;
     /** The settings to restore; null if they are unchanged. */
@@ -34,7 +35,7 @@ public final class Borrowed implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    Borrowed(DataSource database) throws SQLException {
+    private Borrowed(DataSource database) throws SQLException {
         connection = database.getConnection();
     }
 
@@ -44,8 +45,7 @@ public final class Borrowed implements AutoCloseable {
      * @throws SQLException also if the connection belongs to a transaction of the caller
      */
     public static <T extends @Nullable Object> T call(DataSource database, Work<T> work) throws SQLException {
-        try (Borrowed borrowed = new Borrowed(database)) {
-            borrowed.refuseCallersTransaction();
+        try (Borrowed borrowed = outsideTransaction(database)) {
             return borrowed.run(work);
         }
     }
@@ -84,15 +84,32 @@ public final class Borrowed implements AutoCloseable {
         return connection;
     }
 
-    /** A transaction-aware {@code DataSource} hands out the connection of the running transaction, which a commit here would end. */
-    void refuseCallersTransaction() throws SQLException {
-        if (!connection.getAutoCommit() && Dialect.of(connection).hasOpenWork(connection)) {
-            throw new SQLException(
-                    "the DataSource returned a connection in the middle of a transaction, which this call would commit."
-                            + " Nothing was done: call it outside the transaction, give it a DataSource that is not"
-                            + " transaction-aware, or use JdbcGuard.admit inside your transaction",
-                    Dialect.ACTIVE_TRANSACTION);
+    /**
+     * Borrows a connection that is in no transaction. A transaction-aware {@code DataSource} hands out the connection of the running
+     * transaction, which a commit here would end. A pool without auto-commit may also leave one open, by its own test query; but it
+     * rolls that one back when the connection returns, so another attempt tells them apart.
+     */
+    static Borrowed outsideTransaction(DataSource database) throws SQLException {
+        for (int attempt = 0; attempt < MAX_BORROWS; attempt++) {
+            Borrowed borrowed = new Borrowed(database);
+            Connection connection = borrowed.connection;
+            boolean isFree = false;
+            try {
+                isFree = connection.getAutoCommit() || !Dialect.of(connection).hasOpenWork(connection);
+            } finally {
+                if (!isFree) {
+                    borrowed.close();
+                }
+            }
+            if (isFree) {
+                return borrowed;
+            }
         }
+        throw new SQLException(
+                "the DataSource returned a connection in the middle of a transaction, which this call would commit."
+                        + " Nothing was done: call it outside the transaction, give it a DataSource that is not"
+                        + " transaction-aware, or use JdbcGuard.admit inside your transaction",
+                Dialect.ACTIVE_TRANSACTION);
     }
 
     /** Begins a transaction, which {@link #close} rolls back unless it is committed. */

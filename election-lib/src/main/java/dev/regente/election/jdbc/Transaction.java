@@ -41,8 +41,7 @@ public final class Transaction {
      */
     public static <T extends @Nullable Object, X extends Exception> T call(
             DataSource database, Claim claim, Work<T, X> work) throws SQLException, X {
-        try (Borrowed borrowed = new Borrowed(database)) {
-            borrowed.refuseCallersTransaction();
+        try (Borrowed borrowed = Borrowed.outsideTransaction(database)) {
             try {
                 Connection connection = borrowed.connection();
                 borrowed.begin();

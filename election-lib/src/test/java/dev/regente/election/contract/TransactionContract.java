@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.jdbc.Dialect;
@@ -166,6 +167,24 @@ abstract class TransactionContract {
             callers.rollback();
             assertThat(database.number("SELECT COUNT(*) FROM written")).isZero();
         }
+    }
+
+    /** On MySQL, the pool's own query of a table leaves a transaction open on a new connection. */
+    @Test
+    void transactionOfThePoolIsNotTakenForTheCallers() throws Exception {
+        Supplier<HikariDataSource> pools = () -> database.newPool(config -> {
+            config.setAutoCommit(false);
+            config.setMaximumPoolSize(1);
+            config.setConnectionInitSql("SELECT COUNT(*) FROM written");
+        });
+        JdbcGuard guard = JdbcGuard.of("orders");
+        guard.prepare(pools.get());
+
+        HikariDataSource pool = pools.get();
+        guard.seal(pool, 5);
+        pool.getHikariPoolMXBean().softEvictConnections();
+        guard.inTransaction(pool, 5, connection -> execute(connection, "INSERT INTO written VALUES (5)"));
+        assertThat(database.number("SELECT COUNT(*) FROM written")).isEqualTo(1);
     }
 
     @Test
