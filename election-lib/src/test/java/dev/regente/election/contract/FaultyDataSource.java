@@ -114,7 +114,7 @@ final class FaultyDataSource {
             }
             if (fault == Fault.ABORTED && !connection.getAutoCommit()) {
                 if (Dialect.of(connection) == Dialect.POSTGRESQL) {
-                    Database.execute(connection, "SELECT 1 / 0");
+                    Database.execute(connection, "DO 'BEGIN RAISE serialization_failure; END'");
                 }
                 connection.rollback();
             }
