@@ -3,6 +3,7 @@ package dev.regente.election;
 import static dev.regente.election.Await.await;
 import static dev.regente.election.Await.awaitExplanation;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.IOException;
@@ -209,6 +210,26 @@ class StaleDiskIT {
         awaitLeaderAmong(first, 2, 3);
         stop(2);
         awaitLeaderAmong(first, 3);
+    }
+
+    /** With a vote, the new node would stop as stale, and take the majority with it. */
+    @Test
+    void nodeThatWasStartedAloneGetsNoVote() throws Exception {
+        Members members = start(1, peers(1)).members();
+        start(2, peers(2));
+        awaitLeaderAmong(1);
+        awaitLeaderAmong(2);
+        assertThatThrownBy(() -> members.add(2, address(2), step -> {}))
+                .isInstanceOf(Members.RefusedException.class)
+                .hasMessageContaining("n2 runs as a cluster of its own");
+        assertThat(membersOf(1)).containsExactly(1);
+        members.add(1, address(1), step -> {});
+
+        stop(2);
+        move("n2", "alone");
+        start(2, peers(1, -2));
+        members.add(2, address(2), step -> {});
+        awaitLeaderAmong(1, 2);
     }
 
     /** Node 3 is a voter of the earlier cluster, and node 4 was removed from it. Both have later members and terms. */

@@ -49,5 +49,7 @@ public sealed interface MemberAnswer {
     record Line(NodeId id, Roster.Role role, String address, String state) {
         /** Begins the state of the leader. */
         static final String LEADS = "leads, ";
+        /** The state of a node that answers, and takes no part any more. */
+        static final String STALE = "answers, but its disk is stale";
     }
 }

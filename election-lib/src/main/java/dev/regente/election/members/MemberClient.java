@@ -1,6 +1,7 @@
 package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.members.MemberAnswer.Done;
 import dev.regente.election.members.MemberAnswer.Line;
 import dev.regente.election.members.MemberAnswer.Listing;
@@ -13,6 +14,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -110,6 +112,12 @@ public final class MemberClient {
             if (found instanceof Refused) {
                 return found;
             }
+            if (request instanceof MemberRequest.Add add && !add.force() && cannotJoin(add)) {
+                return new Refused(
+                        add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
+                                + " stop it, put its data directory aside, and start it with the members and with itself as"
+                                + " /observer in its peers. If it is a voter already, replace it");
+            }
             MemberAnswer answer = lastLeader == null ? withoutLeader(found) : askLeader(lastLeader, request);
             if (answer instanceof Done || answer instanceof Refused) {
                 return answer;
@@ -120,6 +128,30 @@ public final class MemberClient {
                 progress.accept(said);
             }
             pause();
+        }
+    }
+
+    /**
+     * Whether the new node says that it is stale, or the only voter, which becomes stale when it meets the cluster (R15). The leader sees
+     * only that it is connected, and would count on its vote. False if it does not answer: it may start later, or behind a firewall.
+     */
+    private boolean cannotJoin(MemberRequest.Add add) throws InterruptedException {
+        if (lastLeader == null || lastLeader.equals(add.id())) {
+            return false;
+        }
+        try {
+            String text = transport.ask(add.id(), add.address(), MemberCodec.encode(new MemberRequest.Show()));
+            if (!(MemberCodec.decodeAnswer(text) instanceof Listing listing)) {
+                return false;
+            }
+            List<NodeId> voters = listing.members().stream()
+                    .filter(each -> each.role() != Roster.Role.OBSERVER)
+                    .map(Line::id)
+                    .toList();
+            return voters.equals(List.of(add.id()))
+                    || listing.members().stream().anyMatch(each -> each.state().equals(Line.STALE));
+        } catch (MeshException | IllegalArgumentException e) {
+            return false;
         }
     }
 

@@ -144,7 +144,7 @@ public final class MemberService {
 
     private String state(Member member, Map<NodeId, String> links) {
         if (member.id().equals(self)) {
-            return kernel.isStale() ? "answers, but its disk is stale" : "answers";
+            return kernel.isStale() ? Line.STALE : "answers";
         }
         String link = links.getOrDefault(member.id(), "unknown here");
         boolean isSilent = kernel.token() > 0 && member.votes() && link.equals(CONNECTED) && !isVoting(member.id());

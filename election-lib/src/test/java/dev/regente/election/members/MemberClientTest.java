@@ -3,6 +3,7 @@ package dev.regente.election.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.MeshException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only node 1 is given. Node 2 does not answer, and node 3 leads. */
@@ -53,6 +55,29 @@ class MemberClientTest {
         });
         assertThat(answer).isEqualTo(new MemberAnswer.Done());
         assertThat(steps).containsExactly(MemberAnswer.Wait.NO_LEADER.reason());
+    }
+
+    /** The lines of the new node's answer are separated by semicolons; without any it does not answer. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "4 voter d:4 leads, answers | false | false",
+                "4 voter d:4 answers;5 observer e:5 connected | false | false",
+                "4 voter d:4 answers, but its disk is stale;5 voter e:5 connected | false | false",
+                "4 voter d:4 leads, answers | true | true",
+                "3 voter c:3 connected;4 observer d:4 answers | false | true",
+                "3 voter c:3 connected;4 voter d:4 answers | false | true",
+                " | false | true"
+            })
+    void nodeThatWouldNeverVoteIsAddedOnlyByForce(String ofNewNode, boolean force, boolean isAdded) throws Exception {
+        MemberRequest.Add add = new MemberRequest.Add(NodeId.of(4), "d:4", Roster.Role.VOTER, force);
+        answers.put("a:1 members", OF_LEADER);
+        answers.put("c:3 " + MemberCodec.encode(add), "done");
+        if (ofNewNode != null) {
+            answers.put("d:4 members", "members\n" + ofNewNode.replace(';', '\n'));
+        }
+        assertThat(MemberCodec.encode(client.change(add, step -> {}))).contains(isAdded ? "done" : "would never vote");
     }
 
     @Test
