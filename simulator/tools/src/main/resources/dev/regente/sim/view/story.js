@@ -249,7 +249,7 @@ class Story {
 
   hold({i, lane, why}) {
     const last = this.captions[this.captions.length - 1];
-    if (Number(why.remainingMillis) >= 100 && last.kind !== "holds") this.add("holds", i, [this.id(lane)], 1, this.say.holds(this.id(lane)), this.say.until(Number(why.barrier.slice(1))));
+    if (Number(why.remainingMillis) >= 100 && last.kind !== "holds") this.add("holds", i, [this.id(lane)], 1, this.say.holds(this.id(lane)), why.barrier === "quarantine" ? this.say.quarantine : this.say.until(Number(why.barrier.slice(1))));
   }
 
   /** A node knows other voters. The leader that changed them gets a caption, and a node whose vote came from a change that is void. */
