@@ -178,7 +178,6 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     /** Returns the password checker, with the cost of {@code --password-cost}. */
     protected final Passwords passwords() {
-        require(passwordCost >= 4 && passwordCost <= 20, "--password-cost is between 4 and 20, not " + passwordCost);
         return new Passwords(passwordCost, System::nanoTime);
     }
 
@@ -207,6 +206,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                 "give --nodes 3 for a cluster on this machine, or --id and --peers for one node");
         require(data != null, "give --data, the directory of this node's data");
         require(store == null || store.startsWith("jdbc:postgresql:"), "--store is like jdbc:postgresql://HOST/NAME");
+        require(passwordCost >= 4 && passwordCost <= 20, "--password-cost is between 4 and 20, not " + passwordCost);
         require(connections >= 1, "--connections is at least 1, not " + connections);
         require(idleSeconds >= 1, "--idle is at least 1, not " + idleSeconds);
         try {
