@@ -70,8 +70,10 @@
     <!-- What only the profile "thorough" runs: tests with these tags, and the classes named *IT. -->
     <regente.tests.without>slow,browser</regente.tests.without>
     <regente.classes.without>**/*IT.java</regente.classes.without>
-    <!-- How many processes share the test classes of a module: more where most of the time goes into waiting for sockets and processes. -->
+    <!-- How many processes share the test classes of a module. -->
     <regente.forks>2</regente.forks>
+    <!-- In the thorough build: more where most of the time goes into waiting for sockets and processes. -->
+    <regente.forks.thorough>2</regente.forks.thorough>
     <!-- The long test classes of a module come first, so that no process is left alone with one at the end. -->
     <regente.order>alphabetical</regente.order>
     <!-- Tests wait and start more than they calculate: the quick compiler alone, and a collector without threads. -->
@@ -677,6 +679,7 @@
       <properties>
         <regente.tests.without>nothing</regente.tests.without>
         <regente.classes.without>nothing</regente.classes.without>
+        <regente.forks>${regente.forks.thorough}</regente.forks>
       </properties>
     </profile>
     <!-- mvn -Prelease package: also jars of sources and of Javadoc -->

@@ -13,7 +13,7 @@
   <name>Regente command line</name>
 
   <properties>
-    <regente.forks>4</regente.forks>
+    <regente.forks.thorough>4</regente.forks.thorough>
     <regente.order>reversealphabetical</regente.order>
   </properties>
 

@@ -13,7 +13,7 @@
   <name>Regente election library</name>
 
   <properties>
-    <regente.forks>4</regente.forks>
+    <regente.forks.thorough>4</regente.forks.thorough>
     <javadoc.on.class.path>false</javadoc.on.class.path>
   </properties>
 

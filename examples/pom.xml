@@ -13,7 +13,7 @@
   <name>Regente examples: cash machine, e-mail, clinic</name>
 
   <properties>
-    <regente.forks>3</regente.forks>
+    <regente.forks.thorough>3</regente.forks.thorough>
   </properties>
 
   <dependencies>
