@@ -1,4 +1,4 @@
-# Alert rules for Prometheus, for the sales server. docs/operations.md explains the metrics.
+# Alert rules for Prometheus, for the sales server. docs/sales/operations.md explains the metrics.
 #
 # The labels job, namespace and cluster of the targets tell clusters apart, as far as you have them: give each cluster a
 # job of its own, named regente or regente-NAME. A job with another name is known for a day after its last answer.

@@ -1,5 +1,5 @@
 ------------------------------ MODULE Election ------------------------------
-(* The election's confirmation, rules R1-R8 and R12 of docs/protocol/confirmation.md (the pre-check R9 serves progress only).
+(* The election's confirmation, rules R1-R8 and R12 of docs/internals/protocol/confirmation.md (the pre-check R9 serves progress only).
    - A message that was sent stays: one that is never delivered is a lost one; late, twice and in any order come for nothing.
    - Nominators are not trusted: a node of Cands may campaign at every term that the rules allow it.
    - A crash and the restart are one step; a node that stays down is one that takes no step.

@@ -1,5 +1,5 @@
 ------------------------------- MODULE Members -------------------------------
-(* The election's members, rules R14 and R15 of docs/protocol/confirmation.md; R14 after Schultz, Zhou, Dardik and Tripakis (OPODIS 2021).
+(* The election's members, rules R14 and R15 of docs/internals/protocol/confirmation.md; R14 after Schultz, Zhou, Dardik and Tripakis (OPODIS 2021).
    - A node reads what another one has stored in one step; it may do that at any time, or never.
    - A crash and the restart are one step, and so is the end of a lead: everything else is durable.
    - A leader may campaign for a higher term while it leads (R12), and may promise one to another node.

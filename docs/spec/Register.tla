@@ -1,5 +1,5 @@
 ------------------------------ MODULE Register ------------------------------
-(* The rules of docs/protocol/register.md.
+(* The rules of docs/internals/protocol/register.md.
    - A write that was sent stays: it may change the row at any later time, or never, in any order.
    - Nominators are not trusted: a node writes whenever the rules allow it.
    - A crash and the restart are one step.

@@ -1,5 +1,5 @@
 ------------------------------ MODULE Replica ------------------------------
-(* The sales replica (docs/protocol/replication.md): a log copied under the tokens of an election of which only S1 is   *)
+(* The sales replica (docs/internals/protocol/replication.md): a log copied under the tokens of an election of which only S1 is   *)
 (* assumed. Every token has one holder, and goes to any node, at any time, in any order; several may lead at once.      *)
 (* Messages are sets that only grow: late, twice, in any order come for nothing; a lost one is one never used. A crash  *)
 (* and the restart are one step; a node that stays down is one that takes no step. Mut: what is taken out. Names in     *)

@@ -55,7 +55,7 @@ class DocsTest {
 
     @Test
     void everyDecisionIsIndexed() throws IOException {
-        Path decisions = Checkout.ROOT.resolve("docs/adr");
+        Path decisions = Checkout.ROOT.resolve("docs/internals/adr");
         String index = Files.readString(decisions.resolve("README.md"));
         List<String> records = names(decisions, "\\d{4}-.*\\.md");
         assertThat(records).isNotEmpty();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /** The pages of the examples quote the current code, and have the same content in both languages. */
 class ExamplesDocsTest {
-    private static final Path PAGES = Checkout.ROOT.resolve("docs/examples");
+    private static final Path PAGES = Checkout.ROOT.resolve("docs/course");
     private static final List<String> NAMES = List.of("atm", "mail", "clinic");
     private static final Pattern JAVA = Pattern.compile("(?ms)^```java\n(.*?)^```");
 

@@ -107,7 +107,7 @@ class ReleasedInterfaceTest {
             }
         }
         TreeSet<String> imported = new TreeSet<>();
-        for (String folder : List.of("docs/labs", "docs/algorithms")) {
+        for (String folder : List.of("docs/labs", "docs/simulator")) {
             try (Stream<Path> files = Files.walk(Checkout.ROOT.resolve(folder))) {
                 for (Path file : files.filter(each -> each.toString().matches(".*\\.(java|md)"))
                         .toList()) {

@@ -32,7 +32,7 @@ import picocli.CommandLine;
 
 /**
  * Every reason why a server does not start ends it with the status and the message in the table of {@code
- * docs/bad-input.md}: a supervisor starts it again after status 1, and never after status 2.
+ * docs/sales/bad-input.md}: a supervisor starts it again after status 1, and never after status 2.
  */
 class StartFailuresIT {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (.+) \\| ([12]) \\| `(.+)` \\|$");
@@ -258,7 +258,7 @@ class StartFailuresIT {
     }
 
     static Stream<Arguments> rows() throws IOException {
-        List<MatchResult> rows = ROW.matcher(Files.readString(Checkout.ROOT.resolve("docs/bad-input.md")))
+        List<MatchResult> rows = ROW.matcher(Files.readString(Checkout.ROOT.resolve("docs/sales/bad-input.md")))
                 .results()
                 .toList();
         assertThat(rows.stream().map(row -> row.group(1)))

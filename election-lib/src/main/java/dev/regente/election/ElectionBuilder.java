@@ -417,7 +417,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gets the election's trace, one JSON object a line ({@code docs/trace-format.md}): every event that its kernel handled, and
+     * Gets the election's trace, one JSON object a line ({@code docs/simulator/trace-format.md}): every event that its kernel handled, and
      * the effects. Called on the event loop, so it must return at once; {@code observe.TraceLog} writes a file.
      */
     public ElectionBuilder trace(Consumer<String> lines) {

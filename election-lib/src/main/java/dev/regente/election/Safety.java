@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-/** The guarantees of a cluster; see {@code docs/guarantees.md}. The same on every node. */
+/** The guarantees of a cluster; see {@code docs/concepts/guarantees.md}. The same on every node. */
 public enum Safety {
     /** The textbook algorithm: a nominated node leads at once. No guarantee under partition, and no tokens. */
     CLASSIC,

@@ -22,7 +22,7 @@ public sealed interface Security {
 
     /**
      * Mutual TLS 1.3: each node has a certificate with the subject alternative name {@code URI:regente://CLUSTER/NUMBER}.
-     * Everything is encrypted. {@code docs/security.md} says how certificates are made.
+     * Everything is encrypted. {@code docs/library/security.md} says how certificates are made.
      *
      * @param certificate the certificate of this node in PEM with those between it and its authority; or, if there is no
      *     {@code key}, a PKCS #12 file with both

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
-/** The example of docs/testing.md. */
+/** The example of docs/library/testing.md. */
 class MyServerIT {
     @Test
     void anotherNodeTakesOverWhenLeaderCannotSend() throws Exception {

@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Writes a history in EDN, the form of Jepsen, which outside checkers read: one map for the start and one for the end of each
- * request, in the order of time. {@code docs/finding-failures.md} describes it.
+ * request, in the order of time. {@code docs/simulator/finding-failures.md} describes it.
  *
  * <p>Each sale is a register that is 0 until the sale is recorded, and then 1. To record a sale is to compare and set.
  */

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * Shows traces of the demonstrations of the three example servers in the viewer. Runs only with
  * {@code -Dregente.long=true} or {@code -Dregente.pictures=DIR}, which also takes the pictures of
- * {@code docs/examples}. Tests of the examples check the demonstrations themselves.
+ * {@code docs/course}. Tests of the examples check the demonstrations themselves.
  */
 @EnabledIf("wanted")
 @Tag("browser")

@@ -33,7 +33,7 @@ import java.util.function.ToLongFunction;
 /**
  * The election of one candidate that a register confirms, and not a majority of voters: the node that has written itself into the
  * register's row leads, in the term of the row. So each token has one holder, whatever clocks and networks do. The rules are in
- * {@code docs/protocol/register.md}.
+ * {@code docs/internals/protocol/register.md}.
  *
  * <p>The register is a participant like a node: it gets messages and answers, late or never. The other candidates are those that have
  * connected. Their heartbeats show a dead leader within milliseconds; a node that hears none reads the row from time to time.

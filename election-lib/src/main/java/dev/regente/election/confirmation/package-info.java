@@ -1,6 +1,6 @@
 /**
  * Quorum confirmation: a nominee becomes leader only by durable promises of a majority, and at level {@code leased} stays
- * leader only while its lease runs. Rules R1 to R15 of {@code docs/protocol/confirmation.md}. No clocks, threads or I/O.
+ * leader only while its lease runs. Rules R1 to R15 of {@code docs/internals/protocol/confirmation.md}. No clocks, threads or I/O.
  *
  * <p>{@link dev.regente.election.confirmation.ElectionKernel} receives the events, and {@link
  * dev.regente.election.confirmation.PeerMessages} the messages. Each role has its own state and does not know the others:

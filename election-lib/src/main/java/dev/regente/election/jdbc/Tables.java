@@ -173,7 +173,7 @@ public final class Tables {
 
     private static SQLException failure(String message, SQLException cause) {
         return new SQLException(
-                message + ". To create the tables yourself, see docs/database.md",
+                message + ". To create the tables yourself, see docs/library/database.md",
                 cause.getSQLState(),
                 cause.getErrorCode(),
                 cause);

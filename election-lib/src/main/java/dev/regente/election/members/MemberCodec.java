@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The texts of requests and answers, as {@code docs/protocol/wire-format.md} lists them. Decoding throws {@link IllegalArgumentException}
+ * The texts of requests and answers, as {@code docs/internals/protocol/wire-format.md} lists them. Decoding throws {@link IllegalArgumentException}
  * with a message for the operator.
  */
 final class MemberCodec {

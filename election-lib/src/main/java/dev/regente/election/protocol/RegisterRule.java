@@ -1,7 +1,7 @@
 package dev.regente.election.protocol;
 
 /**
- * The rules of {@code docs/protocol/register.md} that tests can switch off, to show what breaks without them. The public API has no
+ * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them. The public API has no
  * such switch.
  */
 public enum RegisterRule {

@@ -1,7 +1,7 @@
 package dev.regente.election.protocol;
 
 /**
- * The parts of the rules R1 to R15 of {@code docs/protocol/confirmation.md} that tests and labs can switch off, to show what
+ * The parts of the rules R1 to R15 of {@code docs/internals/protocol/confirmation.md} that tests and labs can switch off, to show what
  * breaks without them. The public API has no such switch.
  */
 public enum Rule {

@@ -1,6 +1,6 @@
 package dev.regente.election.protocol;
 
-/** The safety level of a cluster; see {@code docs/guarantees.md}. The same on every node. */
+/** The safety level of a cluster; see {@code docs/concepts/guarantees.md}. The same on every node. */
 public enum SafetyLevel {
     /** The textbook algorithm: a nominated node leads at once. No promise under partition, no token. */
     CLASSIC,

@@ -5,7 +5,7 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Value;
 import java.util.Map;
 
-/** Writes the fields of a trace event ({@code docs/trace-format.md}) that real nodes and simulated runs have in common. */
+/** Writes the fields of a trace event ({@code docs/simulator/trace-format.md}) that real nodes and simulated runs have in common. */
 public final class EventFields {
     private EventFields() {}
 

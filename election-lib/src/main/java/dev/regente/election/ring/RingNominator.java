@@ -23,7 +23,7 @@ import java.util.TreeSet;
  * A ring as a nominator: a lap collects the state of each node, and the best one that can win is nominated. After the ring
  * algorithms of G. Le Lann (1977), E. Chang and R. Roberts (1979) and the textbooks.
  *
- * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code docs/protocol/ring.md}: hops are
+ * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code docs/internals/protocol/ring.md}: hops are
  * acknowledged and dead successors skipped; a lap has a number, a hop limit and a deadline, after which its initiator starts
  * the next; a node handles each lap once; only a node with proven links to a majority is nominated; voters that the lap did not
  * reach are asked directly; and a nominee that does not become active is skipped for a while.

@@ -67,7 +67,7 @@ public final class SecretFile {
                         + advice(file, Files.getOwner(file).getName(), System.getProperty("user.name")));
             }
         } catch (UnsupportedOperationException | IllegalArgumentException e) {
-            // no POSIX permissions here: docs/security.md says so
+            // no POSIX permissions here: docs/library/security.md says so
             return bytes;
         } catch (IOException e) {
             throw new CredentialException(what + " " + file + " cannot be read: " + e.getMessage(), e);

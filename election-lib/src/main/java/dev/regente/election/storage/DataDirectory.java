@@ -20,7 +20,7 @@ import java.util.function.Predicate;
  * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, {@link DiskMarks} that show whether
  * it was copied, and one file for each store. A
  * listed store must exist and be intact: a directory whose record is missing is refused and never starts again at term 0 (rule
- * R13 in {@code docs/protocol/confirmation.md}). A store is created before it is listed, so a crash in between leaves an unused
+ * R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between leaves an unused
  * file, which is created again.
  */
 public final class DataDirectory implements AutoCloseable {

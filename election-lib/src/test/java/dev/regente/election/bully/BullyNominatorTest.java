@@ -9,7 +9,7 @@ import dev.regente.election.protocol.NominatingNode;
 import dev.regente.election.protocol.RecordedEffects.Sent;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code docs/protocol/bully.md}. The timeout is 500 ms. */
+/** The rules of {@code docs/internals/protocol/bully.md}. The timeout is 500 ms. */
 class BullyNominatorTest {
     private static final long MILLI = 1_000_000;
     private final NominatingNode one = new NominatingNode(1, BullyNominator::new);

@@ -34,7 +34,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The rules of {@code docs/protocol/confirmation.md} on the kernel of node 3, which outranks nodes 1 and 2. The lease is 500 ms, and the
+ * The rules of {@code docs/internals/protocol/confirmation.md} on the kernel of node 3, which outranks nodes 1 and 2. The lease is 500 ms, and the
  * leader's own part of it 489 ms.
  */
 class RulesTest {

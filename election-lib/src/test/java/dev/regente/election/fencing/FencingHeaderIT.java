@@ -18,7 +18,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The example of {@code docs/fencing.md} for a resource behind HTTP. */
+/** The example of {@code docs/library/fencing.md} for a resource behind HTTP. */
 class FencingHeaderIT {
     private final FencingGuard guard = new MemoryGuard("the mailbox");
     private final List<String> stored = new ArrayList<>();

@@ -40,6 +40,6 @@ class TablesTest {
     private static void assertNamesBothReasons(ThrowingCallable start) {
         assertThatThrownBy(start)
                 .hasMessageMatching("(?i).*Table \"regente_[a-z]+\" not found.*not enough rights for object .*"
-                        + "docs/database.md.*");
+                        + "docs/library/database.md.*");
     }
 }

@@ -14,7 +14,7 @@ import dev.regente.election.protocol.RecordedEffects.Sent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The rules of {@code docs/protocol/ring.md}, on a ring of nodes 1, 2 and 3. The timeout is 500 ms. */
+/** The rules of {@code docs/internals/protocol/ring.md}, on a ring of nodes 1, 2 and 3. The timeout is 500 ms. */
 class RingNominatorTest {
     private static final long SECOND = 1_000_000_000;
     private final NominatingNode one = new NominatingNode(1, RingNominator::new);

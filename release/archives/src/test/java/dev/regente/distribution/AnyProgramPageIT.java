@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every block of {@code docs/any-program.md} on test machines, before and after a change of members. All programs write their token
+ * Runs every block of {@code docs/library/any-program.md} on test machines, before and after a change of members. All programs write their token
  * to one file, in which no token may follow a larger one.
  */
 class AnyProgramPageIT {
@@ -36,7 +36,7 @@ class AnyProgramPageIT {
     @Test
     @Timeout(3000)
     void onlyOneProgramRunsAtATime(@TempDir Path directory) throws Exception {
-        page = new Page("any-program.md");
+        page = new Page("library/any-program.md");
         try (Site machines = new Site(directory)) {
             site = machines;
             try {
@@ -86,7 +86,7 @@ class AnyProgramPageIT {
     private void install(int id) throws Exception {
         Machine machine = site.newMachine(id);
         machine.run(
-                new Page("operations.md").block("1. Install", 2)
+                new Page("sales/operations.md").block("1. Install", 2)
                         + "ln -sf /usr/local/bin/regente /usr/bin/regente\n"
                         + "cat >/opt/worker <<'END'\n" + WORKER + "END\n"
                         + "printf '%s\\n' '#!/bin/sh' 'echo $1 >>/site/reports' >/opt/report; chmod 755 /opt/worker /opt/report");

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs every block of {@code docs/operations.md} on test machines: first on the cluster as it was installed, then after its members have
+ * Runs every block of {@code docs/sales/operations.md} on test machines: first on the cluster as it was installed, then after its members have
  * changed, while the options on the machines still name the old ones. Every node's sales are counted before and after each procedure.
  * Node 1 is installed from the Debian package, the others from the archive.
  */
@@ -39,7 +39,7 @@ class OperationsPageIT {
     @Timeout(3000)
     void everyProcedureKeepsTheSales(@TempDir Path directory) throws Exception {
         promtool = Programs.require("promtool", "apt-get install prometheus").toString();
-        page = new Page("operations.md");
+        page = new Page("sales/operations.md");
         try (Site machines = new Site(directory)) {
             site = machines;
             try {
@@ -139,7 +139,7 @@ class OperationsPageIT {
     }
 
     private void startWithCertificatesOfSecurityPage(Machine machine) throws Exception {
-        Page security = new Page("security.md");
+        Page security = new Page("library/security.md");
         for (int block = 1; block <= 2; block++) {
             String commands = security.block("Certificates", block).strip();
             machine.start("mkdir o" + block + "; cd o" + block + "; echo changeit >pass\n" + commands

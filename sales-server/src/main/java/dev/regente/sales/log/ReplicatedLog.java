@@ -315,7 +315,7 @@ public class ReplicatedLog extends NodeLog {
                         + " copy of a disk. Nothing is overwritten: this node takes no part until it is replaced. Back it"
                         + " up first, while it runs: regente server backup --data {} --to FILE. Then bring the missing"
                         + " sales back, and replace this node, as \"An old copy of a disk came back\" in"
-                        + " docs/operations.md says",
+                        + " docs/sales/operations.md says",
                 self,
                 notice.last(),
                 notice.from(),
@@ -337,7 +337,7 @@ public class ReplicatedLog extends NodeLog {
                         + " acknowledged since that disk came back: up to entry {}, of which {} entries are of this start."
                         + " Nothing is overwritten: it takes no part until it is replaced. Back it up first, while it runs:"
                         + " regente server backup --data {} --to FILE. Then bring the missing sales back, and replace this"
-                        + " node, as \"An old copy of a disk came back\" in docs/operations.md says",
+                        + " node, as \"An old copy of a disk came back\" in docs/sales/operations.md says",
                 self,
                 last,
                 last - indexAtStart,

@@ -79,7 +79,7 @@ class DashboardIT {
     @Test
     void operationsPageExplainsEveryServerMetric() throws Exception {
         Set<String> exported = exportedMetrics();
-        Set<String> explained = metricNames(document("operations.md")
+        Set<String> explained = metricNames(document("sales/operations.md")
                 .lines()
                 .filter(line -> line.startsWith("| `"))
                 .collect(Collectors.joining("\n")));

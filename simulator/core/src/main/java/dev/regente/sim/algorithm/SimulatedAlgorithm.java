@@ -43,7 +43,7 @@ public interface SimulatedAlgorithm {
 
     /**
      * Returns the properties that the algorithm claims to have, each with the assumptions that it needs; see {@code
-     * docs/scenario-format.md} for the names. A property that is not listed is never claimed.
+     * docs/simulator/scenario-format.md} for the names. A property that is not listed is never claimed.
      */
     default Map<String, Set<Assumption>> claims(Scenario scenario) {
         return Map.of();

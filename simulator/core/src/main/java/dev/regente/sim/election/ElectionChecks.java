@@ -18,7 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks the election's guarantees (see {@code docs/guarantees.md}) after every event.
+ * Checks the election's guarantees (see {@code docs/concepts/guarantees.md}) after every event.
  *
  * <ul>
  *   <li>{@code one-leader-per-term} (S1): no term is held by two nodes, or by two processes of one node.

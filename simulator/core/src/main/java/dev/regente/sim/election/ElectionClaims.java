@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The properties that the library claims at each level, with their assumptions; see {@code docs/guarantees.md}. */
+/** The properties that the library claims at each level, with their assumptions; see {@code docs/concepts/guarantees.md}. */
 public final class ElectionClaims {
     private ElectionClaims() {}
 

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  * A proposition about a run at a moment: {@code leads(5)}, {@code not two-self-styled-leaders}.
  *
  * @param name one of {@link #names}
- * @param arguments as {@code docs/scenario-format.md} lists them
+ * @param arguments as {@code docs/simulator/scenario-format.md} lists them
  * @param negated whether it must be false
  */
 public record Proposition(String name, List<String> arguments, boolean negated) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Writes a simulated run in the trace format, one JSON object per line ({@code docs/trace-format.md}). Must be the last
+ * Writes a simulated run in the trace format, one JSON object per line ({@code docs/simulator/trace-format.md}). Must be the last
  * checker, so that violations found by others follow the event that caused them. Does not change the run.
  */
 public final class RunTrace implements Checker {

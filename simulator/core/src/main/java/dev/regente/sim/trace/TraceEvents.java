@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the events of a trace as JSON ({@code docs/trace-format.md}), one after the other. */
+/** Writes the events of a trace as JSON ({@code docs/simulator/trace-format.md}), one after the other. */
 public final class TraceEvents {
     private final CausalClocks clocks;
     private final Map<NodeId, PublishedRole> roles = new HashMap<>(); // never iterated: its order is undefined

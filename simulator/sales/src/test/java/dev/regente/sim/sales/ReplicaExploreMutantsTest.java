@@ -122,7 +122,7 @@ class ReplicaExploreMutantsTest {
     }
 
     /**
-     * The rows of {@code docs/experiments/explore-mutants.md}, with every strategy. {@code RESTART_ENDS_TERM} takes more than
+     * The rows of {@code docs/benchmarks/search.md}, with every strategy. {@code RESTART_ENDS_TERM} takes more than
      * twenty million actions: {@link ReplicaMutantsTest} finds it.
      */
     @Test

@@ -58,7 +58,7 @@ final class ExploreCommand extends SimSubcommand {
             description = "Instead: a moment of a recorded run, like failing.run@14.2s.")
     private String from;
 
-    @Option(names = "--network", description = "multiset, set or fifo; see docs/finding-failures.md.")
+    @Option(names = "--network", description = "multiset, set or fifo; see docs/simulator/finding-failures.md.")
     private String network;
 
     @Option(names = "--without", paramLabel = "RULE", description = "Take a rule out; may be repeated.")

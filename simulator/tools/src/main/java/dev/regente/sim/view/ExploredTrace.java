@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Converts a counterexample of the explorer to a trace ({@code docs/trace-format.md}) for the viewer. Steps have an
+ * Converts a counterexample of the explorer to a trace ({@code docs/simulator/trace-format.md}) for the viewer. Steps have an
  * order but no time: {@code at} counts them, a millisecond each.
  */
 public final class ExploredTrace {

@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The content of a trace file ({@code docs/trace-format.md}).
+ * The content of a trace file ({@code docs/simulator/trace-format.md}).
  *
  * @param head the first line
  * @param events the events, in the order of the file

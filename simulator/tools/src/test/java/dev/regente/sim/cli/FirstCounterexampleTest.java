@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** Runs every command of {@code docs/first-counterexample.md} and checks every line of output that the page shows. */
+/** Runs every command of {@code docs/start/first-counterexample.md} and checks every line of output that the page shows. */
 class FirstCounterexampleTest {
-    private static final Path DOCS = Path.of("..", "..", "docs");
+    private static final Path DOCS = Path.of("..", "..", "docs", "start");
     private static final Pattern BLOCK = Pattern.compile("```(yaml|console)\n(.*?)```", Pattern.DOTALL);
     private static final String SIM = "regente sim ";
     private static final String STATUS = "echo $?";

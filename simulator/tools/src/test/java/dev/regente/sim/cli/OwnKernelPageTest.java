@@ -13,10 +13,10 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Follows docs/algorithms/your-own.md: saves its files, compiles the class and runs the scenario. */
+/** Follows docs/simulator/own-kernel.md: saves its files, compiles the class and runs the scenario. */
 class OwnKernelPageTest extends CommandTest {
     private static final Path PAGE =
-            Path.of(System.getProperty("regente.home", "..")).resolve("docs/algorithms/your-own.md");
+            Path.of(System.getProperty("regente.home", "..")).resolve("docs/simulator/own-kernel.md");
 
     @TempDir
     Path folder;

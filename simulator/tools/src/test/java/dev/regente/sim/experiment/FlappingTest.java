@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sim.experiment.FlappingExperiment.Changes;
 import org.junit.jupiter.api.Test;
 
-/** A principal that crashes and restarts again and again for ten minutes; see docs/experiments/flapping.md. */
+/** A principal that crashes and restarts again and again for ten minutes; see docs/benchmarks/simulation.md. */
 class FlappingTest {
     private static final String LEASED = "cluster.safety=leased";
     private static final String TOKENS = "cluster.safety=tokens";

@@ -11,7 +11,7 @@ import dev.regente.sim.scenario.Scenario;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Heartbeats and their answers must fit into the timeout; see docs/experiments/timeouts.md. */
+/** Heartbeats and their answers must fit into the timeout; see docs/benchmarks/simulation.md. */
 class TimeoutTest {
     private static final long MS = 1_000_000;
 

@@ -99,7 +99,7 @@ class FaultDemosTest {
     @Test
     void pageOnTheFormatListsEveryScenario() throws IOException {
         Path home = Path.of(System.getProperty("regente.home", ".."));
-        String page = Files.readString(home.resolve("docs/scenario-format.md"));
+        String page = Files.readString(home.resolve("docs/simulator/scenario-format.md"));
         assertThat(DEMOS.values()).allSatisfy(demo -> {
             assertThat(BundledScenarios.names()).contains(demo.scenario());
             assertThat(page).contains("`" + demo.scenario() + "`");

@@ -81,7 +81,7 @@ class ScenarioSchemaTest {
     /** Adds the meaning of each key, which the page on the format has. */
     private static void describeKeys(JsonNode declared) throws IOException {
         JsonNode block = declared;
-        String page = document("scenario-format.md");
+        String page = document("simulator/scenario-format.md");
         for (String line : page.substring(0, page.indexOf("\n###")).lines().toList()) {
             String[] cells = line.split(" \\| ");
             Matcher begin = Pattern.compile("\\| `(\\w+)`: `.*").matcher(cells[0]);
@@ -120,7 +120,7 @@ class ScenarioSchemaTest {
 
     @Test
     void pageOnTheFormatNamesEveryKeyAndEveryProperty() throws IOException {
-        String page = document("scenario-format.md");
+        String page = document("simulator/scenario-format.md");
         List<String> words = new ArrayList<>(Proposition.names());
         for (String block :
                 List.of("", "cluster", "network", "clocks", "storage", "workload", "faults/items", "expect")) {
