@@ -25,7 +25,8 @@ NoAck == D + 1                    \* ages: 0..D-1 usable, D too old to give a le
 VARIABLES
   dur,    \* durable record: pT, pTo, pB (boot of promisedTo), aL (ackedLeader), aT (its term), boot
   vol,    \* process: bl/bt/br barrier (leader, term, remaining; term 0 = quarantine), lt term won, over (released),
-          \*          hold token held, lease remaining, ah the record's acknowledgement is only promised yet
+          \*          out (the lease of lt has run out), hold token held, lease remaining,
+          \*          ah the record's acknowledgement is only promised yet
   snt,    \* snt[c][b]: terms of the VOTEs sent by boot b of c
   vt,     \* vt[c][t]: voters whose grant for (c, current boot, t) was sent
   hb,     \* hb[l][t]: 1 + boot of the l that sends or sent HEARTBEAT(t), 0 = none
@@ -36,13 +37,15 @@ vars == <<dur, vol, snt, vt, hb, ak, rel, nres, holder, guard, err>>
 
 Init ==
   /\ dur = [n \in Nodes |-> [pT |-> 0, pTo |-> None, pB |-> 0, aL |-> None, aT |-> 0, boot |-> 0]]
-  /\ vol = [n \in Nodes |-> [bl |-> None, bt |-> 0, br |-> 0, lt |-> 0, over |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]]
+  /\ vol = [n \in Nodes |-> [bl |-> None, bt |-> 0, br |-> 0, lt |-> 0, over |-> FALSE, out |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]]
   /\ snt = [n \in Nodes |-> [b \in Boots |-> IF b = 0 /\ n \in Cands /\ M("OWN_PROMISE_FIRST") THEN Terms ELSE {}]]
   /\ vt = [n \in Nodes |-> [t \in Terms |-> {}]]
   /\ hb = [n \in Nodes |-> [t \in Terms |-> 0]]
   /\ ak = [n \in Nodes |-> [t \in Terms |-> [v \in Nodes |-> NoAck]]]
   /\ rel = [n \in Nodes |-> {}]
   /\ nres = 0 /\ holder = [t \in Terms |-> <<None, 0>>] /\ guard = 0 /\ err = {}
+
+Ended(w) == (w.over /\ ~M("ENDED_LEAD_STAYS_ENDED")) \/ (w.out /\ ~M("expiredStaysEnded"))   \* R8: lt is never active again
 
 (* Next values, without the messages that can have no effect any more (exact; it only saves states). *)
 Lossy == M("PROMISE_DURABLE") \/ M("ACK_RAISES_PROMISE") \/ M("recordLost") \/ M("MUTE_WHEN_RETURNED") \/ M("PROMISE_ONCE") \/ M("ackLower")
@@ -58,7 +61,7 @@ Set(d, w, S, V, H, A, R) ==
                  ELSE IF ~Lossy /\ Cardinality(V[c][t] \cup can(t)) < Q THEN {} ELSE V[c][t]]]
      /\ hb' = IF keep THEN H ELSE [l \in Nodes |-> [t \in Terms |-> IF t < lo THEN 0 ELSE H[l][t]]]
      /\ ak' = [l \in Nodes |-> [t \in Terms |->
-                 IF t > w[l].lt \/ (t < w[l].lt /\ ~M("ONE_LEAD_TERM")) \/ (w[l].over /\ ~M("ENDED_LEAD_STAYS_ENDED")) THEN NoAcks
+                 IF t > w[l].lt \/ (t < w[l].lt /\ ~M("ONE_LEAD_TERM")) \/ Ended(w[l]) THEN NoAcks
                  ELSE IF ~Lossy /\ Cardinality({v \in Nodes : A[l][t][v] <= D} \cup can(t)) < Q THEN NoAcks ELSE A[l][t]]]
      /\ rel' = IF keep THEN R ELSE [l \in Nodes |-> {t \in R[l] : t >= lo}]
 
@@ -114,7 +117,7 @@ Win(c, t) ==         \* also the in-place re-promise of R12: the old lease runs 
   /\ c \in vt[c][t] \/ M("OWN_PROMISE_FIRST")      \* what an heir was granted counts only with its own promise
   /\ LET carry == O("carry") /\ vol[c].hold > 0 /\ (Leased => vol[c].lease > 0)
          atOnce == M("ACKS_BEFORE_ACTIVE") \/ carry
-     IN /\ Set(dur, [vol EXCEPT ![c].lt = t, ![c].over = FALSE, ![c].hold = IF atOnce THEN t ELSE @,
+     IN /\ Set(dur, [vol EXCEPT ![c].lt = t, ![c].over = FALSE, ![c].out = FALSE, ![c].hold = IF atOnce THEN t ELSE @,
                                 ![c].lease = IF M("ACKS_BEFORE_ACTIVE") /\ Leased THEN D ELSE @],
                snt, vt, [hb EXCEPT ![c][t] = dur[c].boot + 1], ak, rel)
         /\ IF atOnce THEN Note(c, t) ELSE UNCHANGED <<holder, err>>
@@ -140,7 +143,7 @@ Activate(c) ==       \* first activation and renewal
   LET ks == {k \in 0..D : Cardinality({v \in Nodes : ak[c][t][v] <= k}) >= Q}
       best == CHOOSE k \in ks : \A j \in ks : k <= j        \* age of the Q-th newest stamp
       nl == IF ~Leased THEN 0 ELSE IF M("LEASE_FROM_SEND") THEN D ELSE D - best
-  IN /\ ~vol[c].over \/ M("ENDED_LEAD_STAYS_ENDED")
+  IN /\ ~Ended(vol[c])
      /\ ks # {}
      /\ Leased => nl > 0
      /\ vol[c].hold # t \/ nl > vol[c].lease
@@ -151,7 +154,8 @@ Activate(c) ==       \* first activation and renewal
 Release(c) ==        \* R8, HANDOFF to anyone: first the lease is over for good, then the message exists
   /\ Leased /\ ~O("noRelease")
   /\ vol[c].lt > 0 /\ ~vol[c].over
-  /\ Set(dur, [vol EXCEPT ![c].over = TRUE, ![c].hold = IF M("END_LEASE_BEFORE_HANDOFF") THEN @ ELSE 0,
+  /\ Set(dur, [vol EXCEPT ![c].over = TRUE, ![c].out = FALSE,
+                          ![c].hold = IF M("END_LEASE_BEFORE_HANDOFF") THEN @ ELSE 0,
                           ![c].lease = IF M("END_LEASE_BEFORE_HANDOFF") THEN @ ELSE 0],
          snt, vt, hb, ak, [rel EXCEPT ![c] = @ \cup {vol[c].lt}])
   /\ UNCHANGED <<nres, holder, guard, err>>
@@ -175,7 +179,7 @@ Restart(v) ==
      IN Set([dur EXCEPT ![v] = rec],
             [vol EXCEPT ![v] = [bl |-> IF free \/ asks THEN None ELSE IF M("quarPromisedTo") THEN old.pTo ELSE old.aL,
                                 bt |-> 0, br |-> IF free THEN 0 ELSE D,
-                                lt |-> 0, over |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]],
+                                lt |-> 0, over |-> FALSE, out |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]],
             [snt EXCEPT ![v][nb] = IF ~M("OWN_PROMISE_FIRST") \/ v \notin Cands THEN {}
                                    ELSE {t \in Terms : t > rec.pT \/ (M("reuseStart") /\ t = rec.pT)}],
             [c \in Nodes |-> [t \in Terms |-> IF c = v THEN {} ELSE IF asks THEN vt[c][t] \ {v} ELSE vt[c][t]]], hb,
@@ -187,6 +191,7 @@ Tick ==
   /\ Leased
   /\ Set(dur, [n \in Nodes |-> LET w == vol[n] IN
            [w EXCEPT !.lease = Dec(@), !.hold = IF w.lease <= 1 THEN 0 ELSE @, !.br = Dec(@),
+                     !.out = @ \/ (w.lease = 1 /\ w.hold = w.lt /\ ~w.over),
                      !.bl = IF w.br <= 1 THEN None ELSE @, !.bt = IF w.br <= 1 THEN 0 ELSE @]],
          snt, vt, hb,
          [l \in Nodes |-> [t \in Terms |-> [v \in Nodes |->
@@ -218,6 +223,7 @@ Grd == "GRD" \notin err           \* the guard never accepts a smaller token aft
 Ord == "ORD" \notin err           \* leased: terms grow in activation order
 S2  == Leased => Cardinality({n \in Nodes : vol[n].lease > 0}) <= 1
 AcksGrow == [][nres' = nres => \A v \in Nodes : dur'[v].aT >= dur[v].aT]_vars     \* a process never returns to an older leader
+StaysOver == [][\A n \in Nodes : (vol[n].hold = 0 /\ vol'[n].hold > 0) => holder[vol'[n].hold][1] # n]_vars   \* an end is final
 (* Reachability probes: they must be violated, otherwise the model does nothing. *)
 NeverTwoTerms == Cardinality({t \in Terms : holder[t][1] # None}) < 2
 NeverTwoNodes == Cardinality({holder[t][1] : t \in Terms} \ {None}) < 2

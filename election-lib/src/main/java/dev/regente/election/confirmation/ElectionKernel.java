@@ -372,6 +372,10 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             admission.replace(replace.force());
         } else if (ask instanceof ElectionAsk.ClockGap gap) {
             handleClockGap(gap.nanos());
+        } else if (ask instanceof ElectionAsk.Expired expired) {
+            if (expired.token() == token()) {
+                roles.resign(Reason.QUORUM_LOST);
+            }
         } else if (ask instanceof ElectionAsk.Learn learn) {
             updateMember(learn.peer());
         } else if (ask instanceof ElectionAsk.ChangeMembers change) {

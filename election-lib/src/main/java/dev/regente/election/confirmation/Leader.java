@@ -242,7 +242,9 @@ final class Leader {
             activate(until);
             return true;
         }
-        if (until - leadEndNanos > 0) {
+        // the application may have seen that the lease ran out; the timer that ends the lead is due
+        boolean isOver = isExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
+        if (until - leadEndNanos > 0 && !isOver) {
             extend(until);
         }
         return false;

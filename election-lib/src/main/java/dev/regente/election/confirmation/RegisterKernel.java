@@ -260,6 +260,10 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
             roles.handleTerm(lead.holdsToken() && lead.token() == floor.term() ? floor.term() + 1 : floor.term());
         } else if (ask instanceof ElectionAsk.ClockGap) {
             roles.resign(Reason.CLOCK_GAP, null);
+        } else if (ask instanceof ElectionAsk.Expired expired) {
+            if (expired.token() == lead.token()) {
+                roles.resign(Reason.QUORUM_LOST, null);
+            }
         } else if (ask instanceof ElectionAsk.Close) {
             roles.resign(Reason.CLOSED, null);
             closed = true;

@@ -48,6 +48,9 @@ public sealed interface ElectionAsk extends Ask {
      */
     record ClockGap(long nanos) implements ElectionAsk {}
 
+    /** Ends the lead with this token: the application saw its lease run out while the kernel was extending it. */
+    record Expired(long token) implements ElectionAsk {}
+
     /**
      * Replaces the earlier disk of this node, which is lost for good, by this new one (rule R13). Answered by {@link
      * ElectionNotice.ReplaceEnded} once every other voter has sent its record.

@@ -48,7 +48,7 @@ public enum Rule {
     END_LEASE_BEFORE_HANDOFF(8),
     /** R8: a release frees only the barrier of exactly its own leader and term. */
     RELEASE_EXACT_TERM(8),
-    /** R8: late acknowledgements never revive a lead that was given up. */
+    /** R8: late acknowledgements never revive a lead that was given up, or whose lease has run out. */
     ENDED_LEAD_STAYS_ENDED(8),
     /** R9: a node campaigns only after a majority has said that it would vote for it. */
     PRE_CHECK(9),

@@ -20,6 +20,7 @@ import dev.regente.election.protocol.ElectionMessage.Release;
 import dev.regente.election.protocol.ElectionMessage.Vote;
 import dev.regente.election.protocol.ElectionMessage.VoteGranted;
 import dev.regente.election.protocol.ElectionMessage.VoteRefused;
+import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.AtRisk;
 import dev.regente.election.protocol.ElectionNotice.Elected;
 import dev.regente.election.protocol.ElectionNotice.LeadUntil;
@@ -208,6 +209,33 @@ class RulesTest {
         long lease = SETTINGS.leadNanos();
         assertThat(lease).isLessThan(500_000_000L * 99 / 101);
         assertThat(effects.published()).contains(new LeadUntil(1, sent + lease));
+    }
+
+    @Test
+    void r8LateAcknowledgementDoesNotExtendLeaseThatHasRunOut() {
+        winTerm1();
+        writesAreDurable();
+        receive(1, new HeartbeatAck(1, 1, effects.now(), true));
+        effects.pass(400);
+        kernel.on(new Event.TimerFired<>(Leader.HEARTBEAT), effects);
+        long sent = effects.now();
+        effects.pass(100);
+        assertThat(kernel.isLeader(effects.now())).isFalse();
+        clear();
+        receive(1, new HeartbeatAck(1, 1, sent, true));
+        assertThat(kernel.isLeader(effects.now())).isFalse();
+        assertThat(effects.published()).isEmpty();
+    }
+
+    @Test
+    void r8LeadThatTheApplicationSawExpireEnds() {
+        winTerm1();
+        writesAreDurable();
+        receive(1, new HeartbeatAck(1, 1, effects.now(), true));
+        kernel.on(new Event.Asked<>(new ElectionAsk.Expired(7)), effects);
+        assertThat(kernel.token()).as("another token").isOne();
+        kernel.on(new Event.Asked<>(new ElectionAsk.Expired(1)), effects);
+        assertThat(effects.published()).contains(new ElectionNotice.Revoked(1, ElectionNotice.Reason.QUORUM_LOST));
     }
 
     @Test

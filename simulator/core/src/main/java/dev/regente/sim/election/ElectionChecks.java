@@ -27,6 +27,7 @@ import java.util.TreeSet;
  *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the same
  *       time. A lead begins or is extended only by an event, so a check after each event finds every overlap.
  *   <li>{@code paired-notices}: elected and revoked alternate, with the same token.
+ *   <li>{@code ended-lead-stays-ended} (R8, the library's kernels only): a lease that has run out is not extended.
  *   <li>{@code acks-only-grow} (R3): no voter acknowledges a leader of a lower term after one of a higher term, also
  *       across its restarts.
  *   <li>{@code warned-before-loss} (R7): before a lead ends because the majority is lost, it was reported to be at risk.
@@ -38,6 +39,7 @@ public final class ElectionChecks implements Checker {
     private final Map<NodeId, Long> newestTokens = new TreeMap<>();
     private final Map<NodeId, Long> heldTokens = new TreeMap<>();
     private final Map<NodeId, Long> ackedTerms = new TreeMap<>();
+    private final Map<NodeId, ElectionNotice.LeadUntil> leases = new TreeMap<>();
     private final Set<NodeId> warned = new TreeSet<>();
     private long newestOfAll;
 
@@ -51,6 +53,7 @@ public final class ElectionChecks implements Checker {
         NodeId node = occurrence.node();
         if (occurrence.kind() == Occurrence.Kind.CRASHED) {
             heldTokens.remove(node);
+            leases.remove(node);
             warned.remove(node);
             return;
         }
@@ -73,6 +76,7 @@ public final class ElectionChecks implements Checker {
                 warned.add(node);
             } else if (notice instanceof ElectionNotice.LeadUntil until) {
                 extended = true;
+                checkExtension(node, until, world);
                 if (until.untilNanos() - world.localNanos(node, world.now()) > 0) {
                     warned.remove(node);
                 }
@@ -85,6 +89,15 @@ public final class ElectionChecks implements Checker {
         }
         if (leased && extended) {
             checkOnlyLeader(node, world);
+        }
+    }
+
+    private void checkExtension(NodeId node, ElectionNotice.LeadUntil lease, World world) {
+        ElectionNotice.LeadUntil before = leases.put(node, lease);
+        long now = world.localNanos(node, world.now());
+        boolean wasOver = before != null && before.token() == lease.token() && now - before.untilNanos() >= 0;
+        if (wasOver && lease.untilNanos() - now > 0 && leads(node, world)) {
+            world.violation("ended-lead-stays-ended", node, "token " + lease.token() + " is valid again");
         }
     }
 

@@ -59,6 +59,7 @@ public final class ElectionClaims {
         claims.put("one-leader-per-term", safe);
         claims.put("tokens-only-grow", safe);
         claims.put("acks-only-grow", safe);
+        claims.put("ended-lead-stays-ended", safe);
         claims.put("own-record", EnumSet.of(Assumption.OWN_IDENTITY));
         if (safety == SafetyLevel.LEASED) {
             Set<Assumption> leased = EnumSet.of(Assumption.HONEST_DISK, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);

@@ -112,6 +112,7 @@ public final class KnownRecords implements RecordReader {
         add(ElectionAsk.TermFloor.class, r -> values(r.term()));
         add(ElectionAsk.Learn.class, r -> values(r.peer()));
         add(ElectionAsk.ClockGap.class, r -> values(r.nanos()));
+        add(ElectionAsk.Expired.class, r -> values(r.token()));
         add(ElectionAsk.Replace.class, r -> values(r.force()));
         add(ElectionAsk.TellMembers.class, r -> values(r.peer()));
         add(ElectionAsk.NewCluster.class, r -> values());

@@ -83,6 +83,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
             "followed-within-bound",
             "warned-before-loss",
             "acks-only-grow",
+            "ended-lead-stays-ended",
             "one-leader-once-connected",
             "own-record");
 

@@ -32,6 +32,7 @@ public enum Mutant {
     HANDS_OFF_FIRST(MutantSchedules.LINKS, Checks.S2, Rule.END_LEASE_BEFORE_HANDOFF),
     RELEASE_OF_ANY_TERM(MutantSchedules.HAND_OFFS, Checks.S2, Rule.RELEASE_EXACT_TERM, Rule.PRE_CHECK),
     LATE_ACKS_REVIVE(MutantSchedules.LINKS, Checks.S2, Rule.ENDED_LEAD_STAYS_ENDED),
+    EXPIRED_LEASE_EXTENDED(MutantSchedules.LINKS, List.of("ended-lead-stays-ended"), Rule.ENDED_LEAD_STAYS_ENDED),
     NO_PRE_CHECK(MutantSchedules.CUT_OFF, List.of("no-votes-when-cut-off"), Rule.PRE_CHECK),
     VETO_BY_RANK(MutantSchedules.HUB, Checks.L1, Rule.PRIORITY_IS_NO_VETO),
     STRAGGLERS_LEFT_OUT(MutantSchedules.HIGHER_PROMISE, List.of("followed-within-bound"), Rule.RENEW_FOR_STRAGGLERS),
