@@ -47,7 +47,7 @@
                 <arg>-Xlint:-exports</arg>
                 <!-- broken links and markup in the documentation of what is exported -->
                 <arg>-Xdoclint:html,syntax,reference/protected</arg>
-                <arg>-Xdoclint/package:dev.regente.election,dev.regente.election.fencing,dev.regente.election.kernel,dev.regente.election.observe,dev.regente.election.schedule,dev.regente.election.tls</arg>
+                <arg>-Xdoclint/package:dev.regente.election,dev.regente.election.fencing,dev.regente.election.kernel,dev.regente.election.lease,dev.regente.election.observe,dev.regente.election.schedule,dev.regente.election.tls</arg>
               </compilerArgs>
             </configuration>
           </execution>

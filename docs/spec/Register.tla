@@ -5,7 +5,7 @@
    - A crash and the restart are one step.
    - Time is relative: a lease and a wait are ticks that remain, age counts the ticks since the last write was sent.
    Leased: the level leased. At tokens a candidate may take the row at any time, because it may suspect the leader at any time.
-   Mut: the rules taken out, with the names of dev.regente.election.protocol.RegisterRule. Clocks do not drift here. *)
+   Mut: the rules taken out, with the names of dev.regente.election.lease.kernel.RegisterRule. Clocks do not drift here. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, None, MaxVer, D, MaxRestart, Leased, Mut
 

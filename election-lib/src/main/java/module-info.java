@@ -15,6 +15,7 @@ module dev.regente.election {
     exports dev.regente.election.clocks;
     exports dev.regente.election.fencing;
     exports dev.regente.election.kernel;
+    exports dev.regente.election.lease;
     exports dev.regente.election.observe;
     exports dev.regente.election.schedule;
     exports dev.regente.election.tls;

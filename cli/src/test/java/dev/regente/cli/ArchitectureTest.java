@@ -45,6 +45,7 @@ class ArchitectureTest {
         "dev.regente.election.kernel",
         "dev.regente.election.protocol",
         "dev.regente.election.confirmation",
+        "dev.regente.election.lease.kernel",
         "dev.regente.election.bully",
         "dev.regente.election.ring",
         "dev.regente.election.random",

@@ -3,12 +3,10 @@ package dev.regente.election;
 import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.bully.ClassicBully;
 import dev.regente.election.confirmation.ElectionKernel;
-import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.kernel.Kernel;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.register.HolderIdentity;
-import dev.regente.election.register.Membership;
 import dev.regente.election.ring.ClassicSettings;
 import dev.regente.election.ring.ListRing;
 import dev.regente.election.ring.RingNominator;
@@ -21,13 +19,8 @@ public enum Algorithm {
     RING;
 
     /** Creates the kernel of a candidate whose leaders a register confirms. */
-    Kernel<ElectionMessage> registerKernel(ElectionSettings settings) {
-        return switch (this) {
-            case BULLY ->
-                new RegisterKernel(settings, Membership.REGISTER, BullyNominator::new, HolderIdentity::leaseNanos);
-            case RING ->
-                new RegisterKernel(settings, Membership.REGISTER, RingNominator::new, HolderIdentity::leaseNanos);
-        };
+    Kernel<ElectionMessage> registerKernel(ElectionSettings settings, String storeName) {
+        return new RegisterKernel(settings, storeName, this == BULLY ? BullyNominator::new : RingNominator::new);
     }
 
     /** Creates the kernel of one node. */

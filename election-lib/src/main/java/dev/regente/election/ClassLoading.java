@@ -13,13 +13,14 @@ final class ClassLoading {
                     + " ElectionEvent$Kind ElectionMetrics ElectionNode ElectionStartException ElectionState Eligibility Eligibility$Verdict"
                     + " NodeStarter Rehearsal RevokeReason Role Safety Security",
             "bully BullyNominator$Phase ClassicBully$First",
-            "confirmation ElectionKernel$1 Outbox$Kind Outbox$Next RegisterAccess$Result",
+            "confirmation ElectionKernel$1 Outbox$Kind Outbox$Next",
             "eligibility EligibilityWatch Objection",
             "files AtomicFiles FileBytes JvmLock ProcessLock ProcessLock$Range",
             "kernel Restored Roster$Role",
+            "lease.kernel RegisterAccess$Result RegisterKernel RegisterRule",
             "loop ClockWatch Durations LastingThread",
             "protocol ElectionMessage ElectionMessage$RingMessage$Kind ElectionNotice$Reason"
-                    + " ElectionSettings$Times PreemptionPolicy$Kind RegisterRow RegisterRule Rule SafetyLevel",
+                    + " ElectionSettings$Times PreemptionPolicy$Kind RegisterRow Rule SafetyLevel",
             "random RandomNominator$Phase",
             "recording PublishedRole RecordingKernel",
             "ring ChangRoberts$Variant LapResult RingNominator$Phase SeenLaps",

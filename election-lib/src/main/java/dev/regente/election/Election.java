@@ -2,7 +2,6 @@ package dev.regente.election;
 
 import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.confirmation.ElectionKernel;
-import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.eligibility.CheckThreads;
 import dev.regente.election.eligibility.EligibilityWatch;
@@ -13,6 +12,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberService;
@@ -578,7 +578,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         }
         Explanation answer = kernelState.get();
         Map<NodeId, String> links = running.links(host);
-        if (config.register().isPresent()) {
+        if (config.leaseStore() != null) {
             answer = running.explainRegister(answer, kernelName, links);
         } else if (answer.key().equals("no-leader")) {
             Roster roster = members.roster();

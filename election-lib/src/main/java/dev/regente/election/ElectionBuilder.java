@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.members.MemberRights;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.tcp.Address;
@@ -35,7 +36,7 @@ public final class ElectionBuilder {
     private static final Duration REGISTER_LEASE = Duration.ofSeconds(3);
 
     private final String cluster;
-    private @Nullable JdbcRegister register;
+    private @Nullable LeaseStore register;
     private int self;
     private final Map<Integer, Member> members = new LinkedHashMap<>();
     private @Nullable String bind;
@@ -77,7 +78,15 @@ public final class ElectionBuilder {
      * come and go. The node then needs no number, no peers and no directory.
      */
     public ElectionBuilder register(JdbcRegister database) {
-        register = Objects.requireNonNull(database, "register");
+        return register((LeaseStore) database);
+    }
+
+    /**
+     * Lets any lease store confirm leaders, as {@link #register(JdbcRegister)} does. Unless the store keeps a key, the candidates connect
+     * to each other only with a {@link Security.SharedKey}; without one, a killed leader is noticed when its lease is over.
+     */
+    public ElectionBuilder register(LeaseStore store) {
+        register = Objects.requireNonNull(store, "register");
         return this;
     }
 
@@ -512,7 +521,13 @@ public final class ElectionBuilder {
         refused.put("node: the register gives each node its number", self != 0);
         refused.put("peers: the candidates find each other in the register", !members.isEmpty());
         refused.put("data: the register keeps what must last", data != null);
-        refused.put("security: the key of the candidates lies in the register", !security.equals(Security.NONE));
+        boolean keepsKey = register.settings().keepsKey();
+        refused.put(
+                "security: the key of the candidates lies in the register",
+                keepsKey && !security.equals(Security.NONE));
+        refused.put(
+                "security: a certificate needs a fixed node number; use a shared key",
+                security instanceof Security.Certificates);
         refused.put("attach: other kernels need fixed peers", !attachments.isEmpty());
         refused.put("role: " + ElectionConfig.ALL_MAY_LEAD, role != null && role != Roster.Role.VOTER);
         refused.forEach((why, isSet) -> {
@@ -584,6 +599,6 @@ public final class ElectionBuilder {
                 insecure,
                 security,
                 clockTolerance,
-                Optional.ofNullable(register));
+                register);
     }
 }

@@ -3,6 +3,9 @@ package dev.regente.election;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.RegisterException;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
@@ -23,6 +26,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The checked configuration of one node. Created by {@link ElectionBuilder}.
@@ -44,7 +49,7 @@ import java.util.TreeMap;
  * @param insecure whether plaintext may leave this machine
  * @param security how nodes authenticate each other
  * @param clockTolerance wall clocks that differ by more than this are off
- * @param register the database that confirms leaders; empty if a majority of the voters does. With a register, the node gets its number
+ * @param leaseStore confirms leaders; null if a majority of the voters does. With a lease store, the node gets its number
  *     at the start, and the roster contains only this node
  */
 public record ElectionConfig(
@@ -65,7 +70,7 @@ public record ElectionConfig(
         boolean insecure,
         Security security,
         Duration clockTolerance,
-        Optional<JdbcRegister> register) {
+        @Nullable LeaseStore leaseStore) {
     static final Duration DEFAULT_CLOCK_TOLERANCE = Duration.ofSeconds(10);
     static final String ALL_MAY_LEAD =
             "every candidate of a register may lead; use eligibleWhen for a node that must not";
@@ -111,7 +116,7 @@ public record ElectionConfig(
                 data.isEmpty() || !data.get().toString().isEmpty(),
                 "the data directory has no name: was a variable of the shell empty?");
         Address.parse(bind);
-        if (register.isPresent()) {
+        if (leaseStore != null) {
             check(safety != Safety.CLASSIC, "safety: with a register it is TOKENS or LEASED");
             check(
                     preemption.toProtocol().kind() != PreemptionPolicy.Kind.AFTER_STABLE,
@@ -120,6 +125,47 @@ public record ElectionConfig(
                     !asksBeforeHandOff,
                     "asksBeforeHandOff: not with a register; call handOff when the application is ready");
         }
+    }
+
+    /** Creates a configuration whose lease store, if it has one, is a database. */
+    public ElectionConfig(
+            String cluster,
+            NodeId self,
+            Roster roster,
+            Map<NodeId, String> addresses,
+            String bind,
+            Safety safety,
+            Algorithm algorithm,
+            Duration heartbeat,
+            Duration timeout,
+            Duration lease,
+            long driftPpm,
+            Preemption preemption,
+            boolean asksBeforeHandOff,
+            Optional<Path> data,
+            boolean insecure,
+            Security security,
+            Duration clockTolerance,
+            Optional<JdbcRegister> register) {
+        this(
+                cluster,
+                self,
+                roster,
+                addresses,
+                bind,
+                safety,
+                algorithm,
+                heartbeat,
+                timeout,
+                lease,
+                driftPpm,
+                preemption,
+                asksBeforeHandOff,
+                data,
+                insecure,
+                security,
+                clockTolerance,
+                register.orElse(null));
     }
 
     /** Creates a configuration with the default clock tolerance. */
@@ -163,10 +209,15 @@ public record ElectionConfig(
 
     /** The configuration of one of many elections on this node. */
     ElectionConfig named(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
-        check(register.isEmpty() || priority != ElectionBuilder.NEVER, "priority: " + ALL_MAY_LEAD);
+        check(leaseStore == null || priority != ElectionBuilder.NEVER, "priority: " + ALL_MAY_LEAD);
         Roster.Member own = roster.member(self);
         Roster ranked = roster.with(ElectionBuilder.ranked(self, own.role(), priority));
         return with(self, ranked, addresses, newPreemption, newAsksBeforeHandOff);
+    }
+
+    /** Returns the lease store if it is a database. */
+    public Optional<JdbcRegister> register() {
+        return leaseStore instanceof JdbcRegister database ? Optional.of(database) : Optional.empty();
     }
 
     /** The configuration with the number that the register has given to this node. */
@@ -200,7 +251,7 @@ public record ElectionConfig(
                 insecure,
                 security,
                 clockTolerance,
-                register);
+                leaseStore);
     }
 
     private static String numbers(List<NodeId> ids) {
@@ -241,7 +292,7 @@ public record ElectionConfig(
         List<String> lines = new ArrayList<>();
         int voters = roster.voters().size();
         int spare = voters - roster.quorum();
-        if (register.isPresent()) {
+        if (leaseStore != null) {
             // the register gives the votes
             voters = 0;
         } else if (voters == 1) {
@@ -278,7 +329,17 @@ public record ElectionConfig(
 
     /** Creates the kernel of this node. */
     Kernel<ElectionMessage> kernel() {
-        return register.isPresent() ? algorithm.registerKernel(settings()) : algorithm.kernel(settings());
+        return leaseStore == null
+                ? algorithm.kernel(settings())
+                : algorithm.registerKernel(settings(), leaseStore.settings().name());
+    }
+
+    /** Becomes a candidate of the lease store. */
+    Membership join(long identity) throws RegisterException {
+        String facts = facts().entrySet().stream()
+                .map(fact -> fact.getKey() + " " + fact.getValue())
+                .collect(Collectors.joining(", "));
+        return Membership.join(leaseStore, cluster, identity, facts, security instanceof Security.SharedKey);
     }
 
     ElectionSettings settings() {
@@ -305,8 +366,8 @@ public record ElectionConfig(
     /** The settings that must be equal on all nodes. A peer with other values is refused, with a message that names them. */
     Map<String, String> facts() {
         Map<String, String> facts = new TreeMap<>();
-        if (register.isPresent()) {
-            facts.put("register", "database");
+        if (leaseStore != null) {
+            facts.put("register", leaseStore.settings().name());
         } else {
             facts.put("voters", numbers(roster.voters()));
         }
@@ -345,7 +406,7 @@ public record ElectionConfig(
                 profile(service),
                 List.of(),
                 // the candidates of a register have a key too
-                insecure || register.isPresent() || (electionsOnly && security instanceof Security.SharedKey),
+                insecure || leaseStore != null || (electionsOnly && security instanceof Security.SharedKey),
                 credentials(),
                 MeshConfig.Times.DEFAULT);
     }

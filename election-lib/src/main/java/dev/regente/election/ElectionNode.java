@@ -145,7 +145,7 @@ public final class ElectionNode implements AutoCloseable {
                 return; // the application has opened it on this node already
             }
             try {
-                if (config.register().isPresent()) {
+                if (config.leaseStore() != null) {
                     election.numbered(config.self());
                 }
                 election.continueOn(running, storage.row(name));

@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import dev.regente.election.register.RegisterException;
+import dev.regente.election.lease.runtime.RegisterException;
 import dev.regente.election.storage.StorageException;
 import java.io.IOException;
 import java.net.BindException;

@@ -2,15 +2,14 @@ package dev.regente.election;
 
 import dev.regente.election.jdbc.TablePlace;
 import dev.regente.election.jdbc.Tables;
-import dev.regente.election.register.Membership;
-import dev.regente.election.register.RegisterException;
-import dev.regente.election.register.RegisterSettings;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.jdbc.LeaseTables;
 import dev.regente.election.tcp.Address;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -25,30 +24,24 @@ import org.jspecify.annotations.Nullable;
  * <p>Immutable. The tables are looked up at the first use of the {@code DataSource}, in the schema that its connection has then, and are
  * created only then. The election uses the database on a thread of its own, with one connection at a time.
  */
-public final class JdbcRegister {
-    private static final Duration BETWEEN_SIGNS = Duration.ofSeconds(10);
-
+public final class JdbcRegister implements LeaseStore {
     private final DataSource database;
     private final TablePlace place;
-    private final @Nullable Address address;
-    private final boolean hasPort;
-    private final Duration interval;
+    private final Settings settings;
 
     private JdbcRegister(
-            DataSource database, TablePlace place, @Nullable Address address, boolean hasPort, Duration interval) {
+            DataSource database, TablePlace place, @Nullable String address, boolean hasPort, Duration interval) {
         if (address != null && !hasPort) {
             throw new IllegalArgumentException("a candidate without a port is not reachable at " + address);
         }
         this.database = Objects.requireNonNull(database, "database");
         this.place = place;
-        this.address = address;
-        this.hasPort = hasPort;
-        this.interval = interval;
+        this.settings = new Settings("database", true, hasPort, address, interval);
     }
 
     /** Creates a register in a database that all candidates use. */
     public static JdbcRegister of(DataSource database) {
-        return new JdbcRegister(database, TablePlace.DEFAULT, null, true, BETWEEN_SIGNS);
+        return new JdbcRegister(database, TablePlace.DEFAULT, null, true, Settings.INTERVAL);
     }
 
     /**
@@ -56,7 +49,8 @@ public final class JdbcRegister {
      * orders-1.example.org:7101}.
      */
     public JdbcRegister reachableAt(String newAddress) {
-        return new JdbcRegister(database, place, Address.parse(newAddress), hasPort, interval);
+        return new JdbcRegister(
+                database, place, Address.parse(newAddress).toString(), settings.hasPort(), settings.interval());
     }
 
     /**
@@ -64,7 +58,7 @@ public final class JdbcRegister {
      * a killed leader only when its lease is over. It can transfer the leadership only by stepping down.
      */
     public JdbcRegister withoutPort() {
-        return new JdbcRegister(database, place, address, false, interval);
+        return new JdbcRegister(database, place, settings.address(), false, settings.interval());
     }
 
     /** Returns a register whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
@@ -83,28 +77,29 @@ public final class JdbcRegister {
     }
 
     private JdbcRegister in(TablePlace newPlace) {
-        return new JdbcRegister(database, newPlace, address, hasPort, interval);
+        return new JdbcRegister(database, newPlace, settings.address(), settings.hasPort(), settings.interval());
     }
 
     /** Returns a register whose candidates give signs of life that often, for tests. */
     JdbcRegister withInterval(Duration betweenSigns) {
-        return new JdbcRegister(database, place, address, hasPort, betweenSigns);
+        return new JdbcRegister(database, place, settings.address(), settings.hasPort(), betweenSigns);
     }
 
     /** Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables yourself. */
     public List<String> tableDefinitions() {
-        List<String> all = new ArrayList<>(Membership.tableDefinitions(place));
+        List<String> all = new ArrayList<>(LeaseTables.definitions(place));
         all.add(Tables.slotsDefinition(place.qualify(Tables.SLOTS)));
         return List.copyOf(all);
     }
 
-    /** Becomes a candidate. */
-    Membership join(ElectionConfig config, long identity) throws RegisterException {
-        String facts = config.facts().entrySet().stream()
-                .map(fact -> fact.getKey() + " " + fact.getValue())
-                .collect(Collectors.joining(", "));
-        return Membership.join(
-                new RegisterSettings(database, place, address, hasPort, interval), config.cluster(), identity, facts);
+    @Override
+    public Session open(String cluster) throws IOException {
+        return new LeaseTables(database, place, cluster);
+    }
+
+    @Override
+    public Settings settings() {
+        return settings;
     }
 
     /** Names no details of the database, which may contain a password. */

@@ -44,7 +44,7 @@ public final class NamedElectionBuilder {
      */
     public NamedElectionBuilder spread() {
         ElectionConfig config = node.config();
-        if (config.register().isPresent()) {
+        if (config.leaseStore() != null) {
             priority = Spread.priority(name, config.self().number());
             return this;
         }

@@ -1,10 +1,10 @@
 package dev.regente.election;
 
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.RegisterException;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.register.HolderIdentity;
-import dev.regente.election.register.Membership;
-import dev.regente.election.register.RegisterException;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
@@ -129,16 +129,16 @@ final class NodeStarter implements NodeLoop.Owner {
         boolean opened = false;
         boolean started = false;
         try {
-            if (config.register().isPresent()) {
+            if (config.leaseStore() != null) {
                 // for a register, each node is a new one
-                storage = NodeStorage.inMemory(HolderIdentity.create(config.lease()));
+                storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
             } else if (storage == null || config.data().isPresent()) {
                 storage = NodeStorage.open(config.data(), config.cluster(), config.self());
             }
             opened = true;
             membership = null;
-            if (config.register().isPresent()) {
-                membership = config.register().get().join(config, storage.identity());
+            if (config.leaseStore() != null) {
+                membership = config.join(storage.identity());
                 config = config.numbered(membership.id());
                 parts.numbered(config);
             }

@@ -66,7 +66,7 @@ final class WarmUp {
 
     /** Warms up in a thread of its own, unless this process has done so. */
     static void begin(ElectionConfig like) {
-        if (like.register().isEmpty() && !like.cluster().equals(MeshConfig.REHEARSAL) && !BEGUN.getAndSet(true)) {
+        if (like.leaseStore() == null && !like.cluster().equals(MeshConfig.REHEARSAL) && !BEGUN.getAndSet(true)) {
             Thread thread = new Thread(
                     () -> {
                         try {

@@ -166,7 +166,7 @@ public abstract class ElectionContract {
 
     /** Lists a candidate as release 0.3 does, with a negative identity. It gives no sign of life. */
     private void listRelease03(Duration lease) throws Exception {
-        quick().join(builder().lease(lease).build().config(), -77);
+        builder().lease(lease).build().config().join(-77);
     }
 
     @Test
@@ -260,7 +260,7 @@ public abstract class ElectionContract {
     void rowsOfKilledCandidatesGo() throws Exception {
         JdbcRegister quick = JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
         for (int i = 0; i < 3; i++) {
-            quick.join(builder().build().config(), 77 + i);
+            builder().build().config().join(77 + i);
         }
         Election living = start(builder().register(quick));
         assertThat(living.config().self()).hasToString("n4");

@@ -9,9 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** The leader that this node follows, and whether it suspects that leader. */
-final class Follower {
+public final class Follower {
     /** The timer that ends when no heartbeat has arrived for the timeout. */
-    static final String LEADER_SILENT = "LEADER-SILENT";
+    public static final String LEADER_SILENT = "LEADER-SILENT";
     /** The timer that ends the wait for greetings after a start. */
     static final String START_GRACE = "START-GRACE";
 
@@ -36,38 +36,38 @@ final class Follower {
     /** The nodes that sent a greeting and follow no leader. */
     private final TreeSet<NodeId> nodesWithoutLeader = new TreeSet<>();
 
-    Follower(LocalNode node) {
+    public Follower(LocalNode node) {
         this.node = node;
     }
 
     /** The leader followed last, or null; {@link #knownLeader} says whether it still is one. */
-    NodeId leader() {
+    public NodeId leader() {
         return leader;
     }
 
-    long term() {
+    public long term() {
         return term;
     }
 
-    boolean isSuspected() {
+    public boolean isSuspected() {
         return suspected;
     }
 
     /** The leader that this node knows, itself included, or null. */
-    NodeId knownLeader() {
+    public NodeId knownLeader() {
         return suspected && !hearsay ? null : leader;
     }
 
     /** Whether this node follows a leader whose heartbeats arrive here. */
-    boolean isFollowing() {
+    public boolean isFollowing() {
         return leader != null && !suspected && !hearsay;
     }
 
-    boolean isFollowing(NodeId otherLeader, long otherTerm) {
+    public boolean isFollowing(NodeId otherLeader, long otherTerm) {
         return isFollowing() && otherLeader.equals(leader) && otherTerm == term;
     }
 
-    long lastHeardNanos() {
+    public long lastHeardNanos() {
         return lastHeardNanos;
     }
 
@@ -77,7 +77,7 @@ final class Follower {
         return inStartGrace;
     }
 
-    void endStartGrace() {
+    public void endStartGrace() {
         inStartGrace = false;
     }
 
@@ -88,7 +88,7 @@ final class Follower {
     // ------------------------------------------------------------------ changes
 
     /** Follows an active leader: one whose heartbeat has arrived, or this node. */
-    void follow(NodeId activeLeader, long activeTerm) {
+    public void follow(NodeId activeLeader, long activeTerm) {
         boolean isTrustedAgain = suspected && !hearsay && activeLeader.equals(leader);
         leader = activeLeader;
         term = activeTerm;
@@ -112,7 +112,7 @@ final class Follower {
     }
 
     /** Follows a leader that other nodes follow, and that this node does not hear. */
-    void followByHearsay(NodeId otherLeader, long otherTerm) {
+    public void followByHearsay(NodeId otherLeader, long otherTerm) {
         if (otherTerm >= term && !otherLeader.equals(node.self())) {
             leader = otherLeader;
             term = otherTerm;
@@ -122,7 +122,7 @@ final class Follower {
         }
     }
 
-    void suspectLeader(String reason) {
+    public void suspectLeader(String reason) {
         boolean isNewSuspicion = !suspected && leader != null && !leader.equals(node.self());
         suspected = true;
         node.stopTimer(LEADER_SILENT);
@@ -146,7 +146,7 @@ final class Follower {
         }
     }
 
-    void fields(StateFields state) {
+    public void fields(StateFields state) {
         leader = state.node("leader", leader);
         term = state.number("term", term);
         hearsay = state.flag("hearsay", hearsay);

@@ -8,8 +8,9 @@ import dev.regente.election.kernel.Value;
  * No two rows of an election are equal: a process gives each row that it writes a version of its own.
  *
  * @param term the token of the holder, or of the last one
- * @param holder the node that holds the row, or null if the last one has released it
- * @param identity the random number of the holder's process; 0 without a holder
+ * @param holder the node that holds the row, or null if it is free or its holder is unknown
+ * @param identity the random number of the holder's process; 0 if the row is free. If the holder is unknown, a number that no
+ *     process has
  * @param version higher than all versions that its writer had seen
  */
 public record RegisterRow(long term, NodeId holder, long identity, long version) {
@@ -19,10 +20,15 @@ public record RegisterRow(long term, NodeId holder, long identity, long version)
     /** Refuses a row that no election can have written. */
     public RegisterRow {
         ElectionMessage.checkTerm(term);
-        if (version < 0 || (holder == null) != (identity == 0)) {
+        if (version < 0 || (holder != null && identity == 0)) {
             throw new IllegalArgumentException(
                     "no row of an election: version " + version + ", holder " + holder + ", identity " + identity);
         }
+    }
+
+    /** Whether the row replaces one that was deleted, so that its last holder may still lead. */
+    public boolean isHolderUnknown() {
+        return holder == null && identity != 0;
     }
 
     /** Returns this row as plain data. */

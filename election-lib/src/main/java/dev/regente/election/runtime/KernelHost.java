@@ -10,12 +10,10 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.protocol.ElectionMessage.ChangeRow;
-import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.election.register.Membership;
 import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Mesh;
 import java.util.HashMap;
@@ -194,8 +192,8 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (to.equals(node.self)) {
             throw new IllegalStateException("a kernel sent a message to itself");
         }
-        if (to.equals(Membership.REGISTER)) {
-            askRegister((ElectionMessage) message);
+        if (to.equals(RegisterKernel.STORE)) {
+            node.register.send(name(), setup.codec().encode(message), answer -> received(to, answer));
         } else {
             sendToPeer(to, message);
         }
@@ -214,16 +212,6 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
                         && !node.mesh.hasChannel(peer, NodeLoop.HISTORY)
                 ? (M) it.withoutHistory()
                 : message;
-    }
-
-    /** Passes a request on to the thread of the register, and its answer back. */
-    @SuppressWarnings("unchecked") // only the kernel of an election has a register
-    private void askRegister(ElectionMessage message) {
-        ChangeRow change = (ChangeRow) message.body();
-        node.register.request(name(), change, row -> {
-            ElectionMessage answer = new ElectionMessage(0, 0, new RowAnswer(change.request(), row));
-            deliver(new Event.Received<>(Membership.REGISTER, (M) answer));
-        });
     }
 
     @Override

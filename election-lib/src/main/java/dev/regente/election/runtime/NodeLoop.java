@@ -5,10 +5,10 @@ import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.runtime.Membership;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Timers;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.register.Membership;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
@@ -124,7 +124,10 @@ public final class NodeLoop {
         // the system may have chosen the port, and the peers know it by now
         MeshConfig samePort = failed == null ? config : config.withPort(failed.port());
         Membership membership = owner.membership();
-        this.config = (membership == null ? samePort : samePort.withKey(membership.key())).withChannels(channels);
+        this.config = (membership == null
+                        ? samePort
+                        : membership.key().map(samePort::withKey).orElse(samePort))
+                .withChannels(channels);
         this.owner = owner;
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());
@@ -310,15 +313,7 @@ public final class NodeLoop {
 
     /** Adds to an explanation what the register does, and what missing connections mean. */
     public Explanation explainRegister(Explanation state, String election, Map<NodeId, String> links) {
-        String problem = node.register.problem(election);
-        Explanation answer = problem == null ? state : state.with("database", problem);
-        String obstacle = node.register.obstacle();
-        answer = obstacle == null ? answer : answer.with("waits", obstacle);
-        boolean isAlone = !links.isEmpty() && !links.containsValue(LeaderLog.CONNECTED);
-        return isAlone
-                ? answer.with(
-                        "slower", "no other candidate is connected, so that only the database shows a failed leader")
-                : answer;
+        return node.register.explain(state, election, !links.isEmpty() && !links.containsValue(LeaderLog.CONNECTED));
     }
 
     /**

@@ -2,8 +2,9 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.register.Membership;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.OwnAddress;
@@ -25,7 +26,7 @@ final class RunningNode implements Mesh.Listener {
     final Mesh mesh;
     final DiskThread disk;
     /** Null if a majority of the nodes confirms leaders. */
-    final RegisterThread register;
+    final StoreThread register;
 
     final SplittableRandom random = new SplittableRandom();
     final Turns turns;
@@ -64,7 +65,7 @@ final class RunningNode implements Mesh.Listener {
         this.disk = new DiskThread("regente-" + self + "-disk", loop);
         this.register = membership == null
                 ? null
-                : new RegisterThread("regente-" + self + "-database", membership, loop, mesh::changePeers);
+                : new StoreThread("regente-" + self + "-database", membership, loop, mesh::changePeers);
         this.watch = new NodeWatch(this, config);
         this.turns = new Turns(loop, watch::checkClocks);
         for (KernelSetup<?> kernel : kernels) {

@@ -1,26 +1,38 @@
 package dev.regente.election.contract;
 
-import dev.regente.election.jdbc.TablePlace;
-import dev.regente.election.protocol.ElectionMessage.ChangeRow;
+import dev.regente.election.JdbcRegister;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.RegisterException;
 import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.register.HolderIdentity;
-import dev.regente.election.register.Membership;
-import dev.regente.election.register.RegisterException;
-import dev.regente.election.register.RegisterSettings;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
 /** A candidate without a kernel and a thread: the test makes its requests to the lease table. */
 final class Candidate {
     final Membership membership;
-    private final long identity = HolderIdentity.create(Duration.ofSeconds(3));
+    private LeaseStore.Session session;
+    private final long identity = LeaseRecord.newIdentity(Duration.ofSeconds(3));
 
     Candidate(DataSource database) throws RegisterException {
-        RegisterSettings settings =
-                new RegisterSettings(database, TablePlace.DEFAULT, null, false, Duration.ofHours(1));
-        membership = Membership.join(settings, "orders", identity, "any settings");
+        JdbcRegister register = JdbcRegister.of(database).withoutPort();
+        LeaseStore store = new LeaseStore() {
+            @Override
+            public Session open(String cluster) throws IOException {
+                session = register.open(cluster);
+                return session;
+            }
+
+            @Override
+            public Settings settings() {
+                return register.settings();
+            }
+        };
+        membership = Membership.join(store, "orders", identity, "any settings", false);
     }
 
     /** Returns a row that this candidate holds. */
@@ -33,15 +45,20 @@ final class Candidate {
     }
 
     RegisterRow change(RegisterRow expected, RegisterRow next) throws SQLException {
-        AtomicReference<RegisterRow> after = new AtomicReference<>();
-        membership.call(connection -> {
-            try {
-                after.set(membership.change(connection, "orders", new ChangeRow(1, expected, next)));
-                return null;
-            } catch (RegisterException e) {
-                throw new AssertionError(e);
-            }
-        });
-        return after.get();
+        LeaseRecord[] after = new LeaseRecord[1];
+        try {
+            session.batch(() -> after[0] = next == null
+                    ? session.read("orders")
+                    : session.compareAndSet("orders", toRecord(expected), toRecord(next)));
+        } catch (IOException e) {
+            throw (SQLException) e.getCause();
+        }
+        NodeId holder = after[0].holder() == 0 ? null : NodeId.of(after[0].holder());
+        return new RegisterRow(after[0].token(), holder, after[0].identity(), after[0].version());
+    }
+
+    private static LeaseRecord toRecord(RegisterRow row) {
+        return new LeaseRecord(
+                row.term(), row.holder() == null ? 0 : row.holder().number(), row.identity(), row.version());
     }
 }

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.regente.election.contract.FaultyDataSource.Fault;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.lease.runtime.RegisterException;
 import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.register.RegisterException;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.sql.Connection;
@@ -223,8 +223,8 @@ abstract class FaultContract {
                 assertThat(answer)
                         .isEqualTo(rival.read())
                         .isIn(isFaster ? List.of(rival.row(term, term)) : List.of(before, wanted));
-                assertThat(catchThrowable(() -> candidate.membership.sign(() -> null)))
-                        .matches(failure -> failure == null || failure instanceof SQLException);
+                assertThat(catchThrowable(() -> candidate.membership.renew(() -> null)))
+                        .matches(failure -> failure == null || failure.getCause() instanceof SQLException);
             }
         });
     }

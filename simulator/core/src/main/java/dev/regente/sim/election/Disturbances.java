@@ -1,9 +1,9 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
-import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;

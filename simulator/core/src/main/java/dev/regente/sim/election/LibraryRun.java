@@ -2,9 +2,9 @@ package dev.regente.sim.election;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.kernel.RegisterRule;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.protocol.RegisterRule;
 import dev.regente.election.protocol.Rule;
 import dev.regente.election.protocol.SafetyLevel;
 import dev.regente.sim.algorithm.ClassicProgram;

@@ -1,10 +1,10 @@
 package dev.regente.sim.election;
 
-import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.RegisterRule;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
-import dev.regente.election.protocol.RegisterRule;
 import dev.regente.sim.core.Program;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.regente.sim.explore.system;
 
 import dev.regente.election.confirmation.ElectionKernel;
-import dev.regente.election.confirmation.RegisterKernel;
 import dev.regente.election.confirmation.TermRecord;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Program;

@@ -1,4 +1,4 @@
-package dev.regente.election.confirmation;
+package dev.regente.election.lease.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,6 +28,7 @@ import dev.regente.election.protocol.RecordedEffects.Sent;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.protocol.SafetyLevel;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,8 +50,8 @@ class RegisterRulesTest {
 
     private RegisterKernel started(SafetyLevel level) {
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
-        RegisterKernel started =
-                new RegisterKernel(ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), BullyNominator::new);
+        RegisterKernel started = new RegisterKernel(
+                ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), BullyNominator::new, Set.of());
         started.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         return started;
     }
@@ -217,14 +218,41 @@ class RegisterRulesTest {
         clear();
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
         kernel = new RegisterKernel(
-                ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
-                NodeId.of(REGISTER),
-                BullyNominator::new,
-                row -> holdersMillis * 1_000_000);
+                "database",
+                new RegisterRoles(
+                        ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
+                        NodeId.of(REGISTER),
+                        BullyNominator::new,
+                        identity -> holdersMillis * 1_000_000,
+                        Set.of()));
         kernel.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         followNode1();
         kernel.on(new Event.LinkDown<>(N1), effects);
         assertThat(effects.timers()).containsEntry("REGISTER-TAKE", waitMillis);
+    }
+
+    @Test
+    void rowWithUnknownHolderIsTakenAfterAWholeLeaseFromItsFirstSight() {
+        followNode1();
+        kernel.on(new Event.LinkDown<>(N1), effects);
+        effects.pass(400);
+        RegisterRow unknown = new RegisterRow(7, null, 99, 0);
+        answer(unknown);
+        assertThat(sent()).isEmpty();
+        assertThat(effects.timers()).containsEntry("REGISTER-TAKE", 500L);
+        assertThat(kernel.explainState(effects.now()).toString()).contains("unknown");
+        effects.pass(500);
+        fire("REGISTER-TAKE");
+        assertThat(sent()).containsExactly(change(3, unknown, held(3, 8, 8)));
+    }
+
+    @Test
+    void atLevelTokensRowWithUnknownHolderIsTakenAtOnce() {
+        clear();
+        kernel = started(SafetyLevel.TOKENS);
+        RegisterRow unknown = new RegisterRow(7, null, 99, 0);
+        answer(unknown);
+        assertThat(sent()).containsExactly(change(2, unknown, held(3, 8, 1)));
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.regente.election.protocol;
+package dev.regente.election.lease.kernel;
 
 /**
  * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them. The public API has no
@@ -20,5 +20,7 @@ public enum RegisterRule {
     /** A release ends the wait only for the leads that its sender had held by then. */
     EXACT_RELEASE,
     /** A token whose lead has ended never leads again. */
-    ENDED_LEAD_STAYS_ENDED
+    ENDED_LEAD_STAYS_ENDED,
+    /** A row whose holder is unknown is not free: at {@code leased} a candidate waits as for a holder. */
+    UNKNOWN_IS_HELD
 }

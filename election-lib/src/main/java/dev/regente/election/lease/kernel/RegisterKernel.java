@@ -1,5 +1,6 @@
-package dev.regente.election.confirmation;
+package dev.regente.election.lease.kernel;
 
+import dev.regente.election.confirmation.Follower;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Explanation;
@@ -24,11 +25,9 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.protocol.RegisterRule;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 
 /**
  * The election of one candidate that a register confirms, and not a majority of voters: the node that has written itself into the
@@ -39,8 +38,12 @@ import java.util.function.ToLongFunction;
  * connected. Their heartbeats show a dead leader within milliseconds; a node that hears none reads the row from time to time.
  */
 public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
+    /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
+    public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
+
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
+    private final String storeName;
     private final RegisterRoles roles;
     private final LocalNode node;
     private final RegisterAccess access;
@@ -53,39 +56,27 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
     private boolean closed;
 
     /**
-     * Creates a candidate among others with the same lease.
+     * Creates the candidate of a server, whose identity is a {@link HolderIdentity}.
      *
      * @param settings its roster contains this node only: the others introduce themselves
-     * @param register the id under which the register gets messages
+     * @param storeName what explanations call the {@link #STORE}
      */
     public RegisterKernel(
-            ElectionSettings settings, NodeId register, Function<Nominator.Confirmation, Nominator> algorithm) {
-        this(settings, register, algorithm, Set.of());
+            ElectionSettings settings, String storeName, Function<Nominator.Confirmation, Nominator> algorithm) {
+        this(storeName, new RegisterRoles(settings, STORE, algorithm, HolderIdentity::leaseNanos, Set.of()));
     }
 
-    /**
-     * Creates a candidate among others whose leases may differ.
-     *
-     * @param holderLease a pure function that returns the lease of a row's holder in nanoseconds, or 0 if it is that of this node
-     */
-    public RegisterKernel(
-            ElectionSettings settings,
-            NodeId register,
-            Function<Nominator.Confirmation, Nominator> algorithm,
-            ToLongFunction<RegisterRow> holderLease) {
-        this(new RegisterRoles(settings, register, algorithm, holderLease, Set.of()));
-    }
-
-    /** Creates a candidate without some rules, for tests that show what each rule is for. */
+    /** Creates a simulated candidate among others with the same lease. Tests remove rules to show what each is for. */
     public RegisterKernel(
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             Set<RegisterRule> withoutRules) {
-        this(new RegisterRoles(settings, register, algorithm, row -> 0, withoutRules));
+        this("database", new RegisterRoles(settings, register, algorithm, identity -> 0, withoutRules));
     }
 
-    private RegisterKernel(RegisterRoles roles) {
+    RegisterKernel(String storeName, RegisterRoles roles) {
+        this.storeName = storeName;
         this.roles = roles;
         node = roles.node;
         access = roles.access;
@@ -133,12 +124,15 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
                     .with("heardMillisAgo", heard);
         }
         if (leader() != null) {
-            return Explanation.of("follows", "leader", leader(), "term", row.term(), "knownFrom", "the database");
+            return Explanation.of("follows", "leader", leader(), "term", row.term(), "knownFrom", "the " + storeName);
         }
         if (!access.isKnown()) {
-            return Explanation.of("no-leader", "database", "has not answered yet");
+            return Explanation.of("no-leader", storeName.replace(' ', '-'), "has not answered yet");
         }
         Explanation why = Explanation.of("no-leader", "lastTerm", row.term());
+        if (row.isHolderUnknown()) {
+            why = why.with("holder", "unknown: the record is new, and the holder of a deleted one may still lead");
+        }
         return roles.whyIneligible() == null ? why : why.with("mayNotLead", roles.whyIneligible());
     }
 

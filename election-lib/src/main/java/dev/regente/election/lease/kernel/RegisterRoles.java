@@ -1,5 +1,6 @@
-package dev.regente.election.confirmation;
+package dev.regente.election.lease.kernel;
 
+import dev.regente.election.confirmation.Follower;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
@@ -13,12 +14,11 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.protocol.RegisterRule;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
+import java.util.function.LongUnaryOperator;
 
 /**
  * The roles of a candidate of a register: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
@@ -39,7 +39,9 @@ final class RegisterRoles implements Nominator.Confirmation {
     final RegisterLead lead;
     final Follower follower;
     final Nominator nominator;
-    private final ToLongFunction<RegisterRow> holderLease;
+    /** Returns the lease of an identity in nanoseconds, or 0 if it is that of this node. */
+    private final LongUnaryOperator holderLease;
+
     private final Set<RegisterRule> removed = EnumSet.noneOf(RegisterRule.class);
 
     /** Whether this node tries to take the row. */
@@ -58,7 +60,7 @@ final class RegisterRoles implements Nominator.Confirmation {
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
-            ToLongFunction<RegisterRow> holderLease,
+            LongUnaryOperator holderLease,
             Set<RegisterRule> withoutRules) {
         this.holderLease = holderLease;
         removed.addAll(withoutRules);
@@ -156,7 +158,7 @@ final class RegisterRoles implements Nominator.Confirmation {
     private void followRow() {
         RegisterRow row = access.row();
         if (row.holder() == null) {
-            suspectLeader("released");
+            suspectLeader(row.isHolderUnknown() ? "holder-unknown" : "released");
         } else if (!follower.isFollowing()) {
             follower.followByHearsay(row.holder(), row.term());
         }
@@ -269,13 +271,17 @@ final class RegisterRoles implements Nominator.Confirmation {
         RegisterRow row = access.row();
         boolean isOver = row.identity() == overIdentity
                 && (row.term() <= overTerm || removed.contains(RegisterRule.EXACT_RELEASE));
-        return row.holder() == null || access.isOwn() || isOver || removed.contains(RegisterRule.WHOLE_WAIT)
+        boolean mayBeHeld = row.holder() != null
+                || (row.isHolderUnknown()
+                        && node.settings().leased()
+                        && !removed.contains(RegisterRule.UNKNOWN_IS_HELD));
+        return !mayBeHeld || access.isOwn() || isOver || removed.contains(RegisterRule.WHOLE_WAIT)
                 ? 0
                 : Math.max(0, leaseNanosOf(row) - access.unchangedNanos());
     }
 
     private long leaseNanosOf(RegisterRow row) {
-        long known = holderLease.applyAsLong(row);
+        long known = holderLease.applyAsLong(row.identity());
         return known > 0 ? known : node.settings().times().leaseNanos();
     }
 

@@ -1,4 +1,4 @@
-package dev.regente.election.register;
+package dev.regente.election.lease.runtime;
 
 import org.jspecify.annotations.Nullable;
 

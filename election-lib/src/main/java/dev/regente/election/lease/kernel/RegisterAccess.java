@@ -1,4 +1,4 @@
-package dev.regente.election.confirmation;
+package dev.regente.election.lease.kernel;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
@@ -7,7 +7,6 @@ import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.RegisterRow;
-import dev.regente.election.protocol.RegisterRule;
 import java.util.Set;
 
 /**

@@ -1,9 +1,6 @@
-package dev.regente.election.register;
+package dev.regente.election.lease.kernel;
 
-import dev.regente.election.protocol.RegisterRow;
-import java.security.SecureRandom;
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
 /**
  * The random number of a process, whose lowest bits say how long its lease is. So the lease is in the row of the election, changes with
@@ -19,24 +16,23 @@ public final class HolderIdentity {
 
     private HolderIdentity() {}
 
-    /** Returns a new identity. A lease with more than three significant digits is rounded up. */
-    public static long create(Duration lease) {
+    /** Returns an identity. A lease with more than three significant digits is rounded up. */
+    public static long of(Duration lease, long random) {
         long digits = (lease.toNanos() + 999_999) / 1_000_000;
         long exponent = 0;
         for (; digits > MOST_DIGITS; exponent++) {
             digits = (digits + 9) / 10;
         }
-        return (new SecureRandom().nextLong() << LEASE_BITS & Long.MAX_VALUE) | exponent << DIGIT_BITS | digits;
+        return (random << LEASE_BITS & Long.MAX_VALUE) | exponent << DIGIT_BITS | digits;
     }
 
     /** Whether this is a process of release 0.3, which waits for its own lease whatever that of the holder is. */
-    static boolean ignoresLeases(long identity) {
+    public static boolean ignoresLeases(long identity) {
         return identity < 0;
     }
 
-    /** Returns the lease of the row's holder; 0 if the row does not say. */
-    public static long leaseNanos(RegisterRow row) {
-        long identity = row.identity();
+    /** Returns the lease of a process; 0 if its identity does not say. */
+    public static long leaseNanos(long identity) {
         if (ignoresLeases(identity)) {
             return 0;
         }
@@ -44,6 +40,6 @@ public final class HolderIdentity {
         for (long exponent = (identity & ((1 << LEASE_BITS) - 1)) >> DIGIT_BITS; exponent > 0; exponent--) {
             millis *= 10;
         }
-        return TimeUnit.MILLISECONDS.toNanos(millis);
+        return millis * 1_000_000;
     }
 }

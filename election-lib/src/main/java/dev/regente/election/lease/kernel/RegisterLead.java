@@ -1,10 +1,9 @@
-package dev.regente.election.confirmation;
+package dev.regente.election.lease.kernel;
 
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
-import dev.regente.election.protocol.RegisterRule;
 import java.util.Set;
 
 /** The lead of a node that holds the row of a register: each write of the row gives it one lease. */

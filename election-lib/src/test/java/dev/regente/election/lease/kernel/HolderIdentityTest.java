@@ -1,9 +1,7 @@
-package dev.regente.election.register;
+package dev.regente.election.lease.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.kernel.NodeId;
-import dev.regente.election.protocol.RegisterRow;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class HolderIdentityTest {
     private static Duration leaseOf(long identity) {
-        return Duration.ofNanos(HolderIdentity.leaseNanos(new RegisterRow(1, NodeId.of(1), identity, 1)));
+        return Duration.ofNanos(HolderIdentity.leaseNanos(identity));
     }
 
     @ParameterizedTest
@@ -25,7 +23,7 @@ class HolderIdentityTest {
         "PT1H, PT1H"
     })
     void leaseIsReadableAndNeverShorter(Duration lease, Duration read) {
-        assertThat(leaseOf(HolderIdentity.create(lease))).isEqualTo(read);
+        assertThat(leaseOf(HolderIdentity.of(lease, -1))).isEqualTo(read);
     }
 
     /** Stored rows must keep their meaning. */

@@ -1,0 +1,91 @@
+package dev.regente.election.lease;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A place that all candidates share, with a record for each election and a list of the candidates: a database, or Kubernetes. Whoever
+ * has written itself into a record leads. {@code LeaseStoreContract} in the test kit checks an implementation.
+ */
+public interface LeaseStore {
+    /** Opens the records of a cluster for one node. May block. The store, not the session, owns connections. */
+    Session open(String cluster) throws IOException;
+
+    /** Returns how candidates use this store. */
+    default Settings settings() {
+        return new Settings("store", false, true, null, Settings.INTERVAL);
+    }
+
+    /**
+     * How candidates use a store.
+     *
+     * @param name follows "the" in messages: {@code database}
+     * @param keepsKey whether {@link Candidate#secret} may be stored. If not, candidates connect only with a shared key of their own
+     * @param hasPort whether this node may listen, and connect to the others
+     * @param address the {@code host:port} for the others; null if it follows from where this node listens
+     * @param interval the time between two calls of {@link Session#renew}
+     */
+    record Settings(
+            String name,
+            boolean keepsKey,
+            boolean hasPort,
+            @Nullable String address,
+            Duration interval) {
+        /** The usual interval: ten seconds. */
+        public static final Duration INTERVAL = Duration.ofSeconds(10);
+    }
+
+    /**
+     * The operations of one node, called by one thread at a time. Each is <b>linearizable</b> and durable: no cache or replica that
+     * may be behind answers it. Each may block, but must end within seconds.
+     *
+     * <p>An exception means an <b>unknown outcome</b>: a write may have taken effect, or may do so at any later time if its condition
+     * holds then. Regente finds out by reading. The message is shown in {@code explain()}, so it must contain no secret.
+     */
+    interface Session {
+        /**
+         * Returns the record of an election. A missing one is {@link LeaseRecord#FIRST} only if it cannot have been deleted; otherwise
+         * the store creates a {@link LeaseRecord#unknown} one.
+         */
+        LeaseRecord read(String election) throws IOException;
+
+        /** Replaces the record if all its values are the expected ones. Returns {@code next} if it did, or else the present record. */
+        LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException;
+
+        /** Returns all candidates, in the order of their numbers. */
+        List<Candidate> candidates() throws IOException;
+
+        /** Adds a candidate. Returns false if another identity has its number. */
+        boolean join(Candidate candidate) throws IOException;
+
+        /** Stores the heartbeats and the address of a candidate. Returns false if none has its number and identity. */
+        boolean renew(Candidate candidate) throws IOException;
+
+        /** Removes a candidate, if its number, identity and heartbeats are still these. */
+        void leave(Candidate candidate) throws IOException;
+
+        /** Runs several operations, which may share a connection. They are not a transaction. */
+        default void batch(Operations operations) throws IOException {
+            operations.run();
+        }
+    }
+
+    /** Calls of a session. */
+    @FunctionalInterface
+    interface Operations {
+        /** Makes the calls. */
+        void run() throws IOException;
+    }
+
+    /** Thrown if one election cannot use its record until somebody intervenes. Nothing was written, and other elections go on. */
+    final class RefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        /** Creates a refusal whose message says what to do. */
+        public RefusedException(String message) {
+            super(message);
+        }
+    }
+}

@@ -1,0 +1,252 @@
+package dev.regente.election.lease.jdbc;
+
+import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.Sql;
+import dev.regente.election.jdbc.Table;
+import dev.regente.election.jdbc.TablePlace;
+import dev.regente.election.jdbc.Tables;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.LeaseStore.RefusedException;
+import java.io.IOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The statements on the two tables of a lease store: a row for each election, and one for each candidate. All are plain SQL, and no name is a
+ * reserved word of a common database.
+ */
+public final class LeaseTables implements LeaseStore.Session {
+    private static final String ELECTIONS = "regente_elections";
+    private static final String CANDIDATES = "regente_candidates";
+    private static final String IS_ELECTION = " WHERE cluster_name = ? AND election_name = ?";
+    private static final String IS_CANDIDATE = " WHERE cluster_name = ? AND candidate = ? AND candidate_identity = ?";
+    private static final int MAX_ADDRESS = 300;
+
+    private final DataSource database;
+    private final String cluster;
+    private final Table elections;
+    private final Table candidates;
+    /**
+     * The elections with a write that was not acknowledged, and the row that it expected. A read that shows its result must not confirm
+     * a leader before it is replicated.
+     */
+    private final Map<String, LeaseRecord> inDoubt = new HashMap<>();
+
+    /** The connection of the batch that runs, or null. */
+    private @Nullable Connection shared;
+
+    private record NamedRow(String election, LeaseRecord row) {}
+
+    /** Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the caller. */
+    public LeaseTables(DataSource database, TablePlace place, String cluster) throws IOException {
+        this.database = database;
+        this.cluster = cluster;
+        try {
+            elections = Tables.find(database, place, ELECTIONS, (name, dialect) -> electionsDefinition(name));
+            candidates = Tables.find(database, place, CANDIDATES, (name, dialect) -> candidatesDefinition(name));
+            String select = "SELECT cluster_name FROM %s WHERE cluster_name = ?";
+            for (String found :
+                    Borrowed.call(database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
+                checkName("cluster", cluster, found);
+            }
+        } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns the statements that create the tables. */
+    public static List<String> definitions(TablePlace place) {
+        return List.of(electionsDefinition(place.qualify(ELECTIONS)), candidatesDefinition(place.qualify(CANDIDATES)));
+    }
+
+    private static String electionsDefinition(String name) {
+        return "CREATE TABLE " + name + " (cluster_name VARCHAR(64) NOT NULL, election_name VARCHAR(64) NOT NULL,"
+                + " term NUMERIC(19) NOT NULL, holder NUMERIC(10) NOT NULL, holder_identity NUMERIC(19) NOT NULL,"
+                + " row_version NUMERIC(19) NOT NULL, PRIMARY KEY (cluster_name, election_name))";
+    }
+
+    private static String candidatesDefinition(String name) {
+        return "CREATE TABLE " + name + " (cluster_name VARCHAR(64) NOT NULL, candidate NUMERIC(10) NOT NULL,"
+                + " candidate_identity NUMERIC(19) NOT NULL, address VARCHAR(" + MAX_ADDRESS + "),"
+                + " signs NUMERIC(19) NOT NULL, settings VARCHAR(300) NOT NULL, secret VARCHAR(64) NOT NULL,"
+                + " PRIMARY KEY (cluster_name, candidate))";
+    }
+
+    @Override
+    public void batch(LeaseStore.Operations operations) throws IOException {
+        IOException failure = call(connection -> {
+            shared = connection;
+            try {
+                operations.run();
+                return null;
+            } catch (IOException e) {
+                if (e.getCause() instanceof SQLException cause) {
+                    throw cause; // it may show that the connection must be discarded
+                }
+                return e;
+            } finally {
+                shared = null;
+            }
+        });
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private <T extends @Nullable Object> T call(Borrowed.Work<T> work) throws IOException {
+        try {
+            return shared == null ? Borrowed.callOnOwnThread(database, work) : work.run(shared);
+        } catch (SQLException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+
+    // --- elections
+
+    @Override
+    public LeaseRecord read(String election) throws IOException {
+        NamedRow found = call(connection -> {
+            NamedRow row = read(connection, election);
+            return row == null ? insert(connection, election) : row;
+        });
+        checkName("election", election, found.election());
+        return found.row();
+    }
+
+    @Override
+    public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
+        return call(connection -> replace(connection, election, expected, next)) ? next : read(election);
+    }
+
+    private boolean replace(Connection connection, String election, LeaseRecord expected, LeaseRecord next)
+            throws SQLException {
+        LeaseRecord earlier = inDoubt.put(election, expected);
+        int changed = elections.update(
+                connection,
+                "UPDATE %s SET term = ?, holder = ?, holder_identity = ?, row_version = ?" + IS_ELECTION
+                        + " AND term = ? AND holder_identity = ? AND row_version = ?",
+                next.token(),
+                next.holder(),
+                next.identity(),
+                next.version(),
+                cluster,
+                election,
+                expected.token(),
+                expected.identity(),
+                expected.version());
+        if (earlier == null || changed == 1) {
+            inDoubt.remove(election);
+        }
+        return changed == 1;
+    }
+
+    private @Nullable NamedRow read(Connection connection, String election) throws SQLException {
+        String select = "SELECT term, holder, holder_identity, row_version, election_name FROM %s" + IS_ELECTION;
+        Sql.Row<NamedRow> reader = row -> new NamedRow(
+                row.getString(5), new LeaseRecord(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)));
+        List<NamedRow> rows = inDoubt.containsKey(election)
+                ? elections.queryReplicated(connection, select, reader, cluster, election)
+                : elections.query(connection, select, reader, cluster, election);
+        if (rows.isEmpty()) {
+            return null;
+        }
+        // a write that is still under way could yet replace the row that it expected, and no other
+        inDoubt.computeIfPresent(
+                election, (name, expected) -> expected.equals(rows.get(0).row()) ? expected : null);
+        return rows.get(0);
+    }
+
+    /** MySQL, for one, finds the row of {@code orders} when it is asked for {@code Orders}. */
+    private static void checkName(String what, String name, String found) throws RefusedException {
+        if (!found.equals(name)) {
+            throw new RefusedException(
+                    "this database does not distinguish the " + what + " '" + name + "' from '" + found
+                            + "', which it has already: choose a name that differs in more than upper and lower case"
+                            + " or accents, or delete the rows of the other if it is no longer used");
+        }
+    }
+
+    /** Adds the first row of an election, unless another node does so at this moment. */
+    private NamedRow insert(Connection connection, String election) throws SQLException {
+        try {
+            elections.update(
+                    connection,
+                    "INSERT INTO %s (cluster_name, election_name, term, holder, holder_identity, row_version)"
+                            + " VALUES (?, ?, 0, 0, 0, 0)",
+                    cluster,
+                    election);
+        } catch (SQLException e) {
+            if (read(connection, election) == null) {
+                throw e;
+            }
+        }
+        NamedRow row = read(connection, election);
+        return row == null ? new NamedRow(election, LeaseRecord.FIRST) : row;
+    }
+
+    // --- candidates
+
+    @Override
+    public List<Candidate> candidates() throws IOException {
+        String select = "SELECT candidate, candidate_identity, address, signs, settings, secret FROM %s"
+                + " WHERE cluster_name = ? ORDER BY candidate";
+        Sql.Row<Candidate> reader = row -> new Candidate(
+                row.getInt(1), row.getLong(2), row.getString(3), row.getLong(4), row.getString(5), row.getString(6));
+        return call(connection -> candidates.query(connection, select, reader, cluster));
+    }
+
+    @Override
+    public boolean join(Candidate it) throws IOException {
+        String insert = "INSERT INTO %s (cluster_name, candidate, candidate_identity, address, signs, settings, secret)"
+                + " VALUES (?, ?, ?, ?, ?, ?, ?)";
+        try {
+            update(
+                    insert,
+                    cluster,
+                    it.number(),
+                    it.identity(),
+                    it.address(),
+                    it.heartbeats(),
+                    it.settings(),
+                    it.secret());
+            return true;
+        } catch (IOException failure) {
+            for (Candidate other : candidates()) {
+                if (other.number() == it.number()) {
+                    return other.isSame(it); // only the answer may have been lost
+                }
+            }
+            // some databases quote the row
+            SQLException e = (SQLException) failure.getCause();
+            String message = String.valueOf(e.getMessage()).replace(it.secret(), "...");
+            throw new IOException(message, new SQLException(message, e.getSQLState(), e.getErrorCode()));
+        }
+    }
+
+    @Override
+    public boolean renew(Candidate it) throws IOException {
+        String update = "UPDATE %s SET signs = ?, address = ?" + IS_CANDIDATE;
+        return update(update, it.heartbeats(), it.address(), cluster, it.number(), it.identity()) == 1;
+    }
+
+    @Override
+    public void leave(Candidate it) throws IOException {
+        update(
+                "DELETE FROM %s" + IS_CANDIDATE + " AND signs = ?",
+                cluster,
+                it.number(),
+                it.identity(),
+                it.heartbeats());
+    }
+
+    private int update(String statement, @Nullable Object... values) throws IOException {
+        return call(connection -> candidates.update(connection, statement, values));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.regente.election.lease.runtime;
+
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.kernel.HolderIdentity;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Decides which candidates fit together, and which have died without leaving the list. Reads no clock. */
+final class CandidateRules {
+    private static final Pattern LEASE = Pattern.compile(", lease (\\d{1,16}) (ms|ns)");
+
+    private final long silenceNanos;
+    private Map<Long, Seen> seen = new HashMap<>();
+
+    /** The heartbeats of a process, and when they were first seen. */
+    private record Seen(long heartbeats, long sinceNanos) {}
+
+    /** @param silenceNanos how long the entry of a living candidate may stay the same */
+    CandidateRules(long silenceNanos) {
+        this.silenceNanos = silenceNanos;
+    }
+
+    /** Whether two processes can be candidates of one election. Leases may differ if each waits for that of the other. */
+    static boolean fit(Candidate one, Candidate other) {
+        if (HolderIdentity.ignoresLeases(one.identity()) || HolderIdentity.ignoresLeases(other.identity())) {
+            return one.settings().equals(other.settings());
+        }
+        String withoutLease = LEASE.matcher(one.settings()).replaceFirst("");
+        return withoutLease.equals(LEASE.matcher(other.settings()).replaceFirst(""));
+    }
+
+    /** Returns the candidates whose entries have not changed for too long, by the clock of this node. */
+    List<Candidate> findDead(List<Candidate> present, long nowNanos) {
+        Map<Long, Seen> now = new HashMap<>();
+        List<Candidate> dead = new ArrayList<>();
+        for (Candidate candidate : present) {
+            Seen last = seen.get(candidate.identity());
+            boolean isUnchanged = last != null && last.heartbeats() == candidate.heartbeats();
+            Seen current = isUnchanged ? last : new Seen(candidate.heartbeats(), nowNanos);
+            now.put(candidate.identity(), current);
+            if (nowNanos - current.sinceNanos() - silenceNanos > leaseOnlyInEntryNanos(candidate)) {
+                dead.add(candidate);
+            }
+        }
+        seen = now;
+        return dead;
+    }
+
+    /** An entry outlasts a lease that nobody could read afterwards. */
+    private static long leaseOnlyInEntryNanos(Candidate candidate) {
+        Matcher lease = LEASE.matcher(candidate.settings());
+        if (!HolderIdentity.ignoresLeases(candidate.identity()) || !lease.find()) {
+            return 0;
+        }
+        TimeUnit unit = lease.group(2).equals("ms") ? TimeUnit.MILLISECONDS : TimeUnit.NANOSECONDS;
+        return unit.toNanos(Long.parseLong(lease.group(1)));
+    }
+}

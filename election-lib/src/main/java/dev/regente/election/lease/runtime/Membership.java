@@ -1,0 +1,213 @@
+package dev.regente.election.lease.runtime;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.kernel.HolderIdentity;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.security.CredentialSource;
+import dev.regente.election.security.SharedKeys;
+import dev.regente.election.tcp.Address;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * This process in a lease store's list of candidates. While it cannot be a candidate beside the others, it is not listed and only follows
+ * their leader. Methods block for as long as the store does. Used by one thread at a time.
+ */
+public final class Membership {
+    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final int MOST_CANDIDATES = 64;
+    private static final int INTERVALS_UNTIL_DEAD = 6;
+    private static final int SECRET_BYTES = 32;
+    /** A process that waits reads the list this many times in an interval: nobody may lead meanwhile. */
+    private static final int READS_WHILE_WAITING = 10;
+
+    final LeaseStore.Settings settings;
+    final LeaseStore.Session session;
+    /** Whether this node listens, and connects to the others: never without a key. */
+    final boolean hasPort;
+
+    private final CandidateRules rules;
+    private Candidate self;
+    /** Why this process is not a candidate; null if it is one. */
+    volatile @Nullable String obstacle;
+
+    private Membership(LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
+        this.settings = settings;
+        this.session = session;
+        this.hasPort = settings.hasPort() && (settings.keepsKey() || hasOwnKey);
+        this.rules = new CandidateRules(settings.interval().toNanos() * INTERVALS_UNTIL_DEAD);
+        this.self = self;
+    }
+
+    /**
+     * Becomes a candidate, with the smallest free number. If all numbers are taken, or others run with other settings, returns all the
+     * same, and becomes one in a later call of {@link #renew}.
+     *
+     * @param identity a {@link HolderIdentity} of this process
+     * @param facts what must be equal for all candidates, and the lease
+     * @param hasOwnKey whether the node has a shared key that does not come from the store
+     * @throws RegisterException if the store cannot be used
+     */
+    public static Membership join(LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
+            throws RegisterException {
+        try {
+            Candidate unnumbered = new Candidate(1, identity, null, 0, facts, "");
+            Membership membership = new Membership(store.settings(), store.open(cluster), unnumbered, hasOwnKey);
+            membership.session.batch(membership::join);
+            return membership;
+        } catch (IOException e) {
+            throw new RegisterException(
+                    "the " + store.settings().name() + " of the election cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    private void join() throws IOException {
+        do {
+            List<Candidate> present = removeDead();
+            noteObstacle(present);
+            // a process that waits cannot reserve its number, and picks one that others are unlikely to take
+            int first = obstacle == null ? 1 : MOST_CANDIDATES / 2 + new SecureRandom().nextInt(MOST_CANDIDATES / 2);
+            String secret = present.isEmpty() ? newSecret() : present.get(0).secret();
+            self = new Candidate(freeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
+        } while (obstacle == null && !session.join(self));
+    }
+
+    private void noteObstacle(List<Candidate> present) {
+        String now = present.size() < MOST_CANDIDATES
+                ? null
+                : "there are " + MOST_CANDIDATES + " candidates already, which is the most";
+        for (Candidate other : present) {
+            if (!CandidateRules.fit(other, self)) {
+                now = "candidate " + other + " runs with other settings (" + other.settings() + ") than this one ("
+                        + self.settings() + "), which cannot lead until all such candidates have stopped";
+            }
+        }
+        if (now != null && obstacle == null) {
+            LOG.warn("waits as a follower: {}", now);
+        } else if (now == null && obstacle != null) {
+            LOG.info("{} waits no longer, and is a candidate", id());
+        }
+        obstacle = now;
+    }
+
+    private List<Candidate> removeDead() throws IOException {
+        List<Candidate> present = new ArrayList<>(session.candidates());
+        for (Candidate dead : rules.findDead(present, NanoClock.nanos())) {
+            present.remove(dead);
+            if (!dead.isSame(self)) {
+                session.leave(dead);
+            }
+        }
+        return present;
+    }
+
+    private static int freeNumber(List<Candidate> present, int first) {
+        int number = first;
+        for (Candidate other : present) {
+            number += other.number() == number ? 1 : 0;
+        }
+        return number;
+    }
+
+    private String newSecret() {
+        byte[] bytes = new byte[settings.keepsKey() ? SECRET_BYTES : 0];
+        new SecureRandom().nextBytes(bytes);
+        return HexFormat.of().formatHex(bytes);
+    }
+
+    /** Returns the number of this node. */
+    public NodeId id() {
+        return NodeId.of(self.number());
+    }
+
+    /** Returns the key with which candidates prove who they are, if the store keeps it. */
+    public Optional<CredentialSource> key() {
+        return settings.keepsKey()
+                ? Optional.of(SharedKeys.source("register", HexFormat.of().parseHex(self.secret())))
+                : Optional.empty();
+    }
+
+    /** Returns the time until the next call of {@link #renew}. */
+    Duration interval() {
+        return obstacle == null ? settings.interval() : settings.interval().dividedBy(READS_WHILE_WAITING);
+    }
+
+    /**
+     * Shows the others that this node lives, or becomes a candidate if that is possible by now.
+     *
+     * @param listensAt returns where it listens for them
+     * @return the addresses of the others to connect to
+     * @throws RegisterException if another process has the place of this one, so that it must join again
+     */
+    public Map<NodeId, Address> renew(Supplier<Address> listensAt) throws IOException, RegisterException {
+        String address = hasPort && settings.address() == null ? listensAt.get().toString() : settings.address();
+        self = new Candidate(
+                self.number(),
+                self.identity(),
+                hasPort ? address : null,
+                self.heartbeats() + 1,
+                self.settings(),
+                self.secret());
+        List<Candidate> present = new ArrayList<>();
+        session.batch(() -> present.addAll(renewAndList()));
+        if (obstacle != null) {
+            return Map.of();
+        }
+        // the one with the lowest number decides, if two have created a key at the same time
+        if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
+            throw new RegisterException(
+                    "the " + settings.name() + " has another candidate in the place of " + id(), null);
+        }
+        Map<NodeId, Address> others = new TreeMap<>();
+        for (Candidate other : present) {
+            if (hasPort && !other.isSame(self) && other.address() != null) {
+                others.put(NodeId.of(other.number()), Address.parse(other.address()));
+            }
+        }
+        return others;
+    }
+
+    private List<Candidate> renewAndList() throws IOException {
+        if (obstacle != null || !session.renew(self)) {
+            noteObstacle(removeDead());
+            if (obstacle != null) {
+                return List.of();
+            }
+            if (self.number() <= MOST_CANDIDATES) {
+                session.join(self);
+            }
+        }
+        List<Candidate> present = removeDead();
+        // two that do not fit may have joined at the same moment: the higher number yields, and release 0.3 never does
+        List<Candidate> before = present.stream()
+                .filter(other -> other.number() < self.number() || HolderIdentity.ignoresLeases(other.identity()))
+                .toList();
+        if (before.stream().anyMatch(other -> !CandidateRules.fit(other, self))) {
+            noteObstacle(before);
+            session.leave(self);
+        }
+        return present;
+    }
+
+    /** Removes this node from the list, so that its number is free. */
+    public void leave() {
+        try {
+            session.leave(self);
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("{} cannot leave the list of candidates, from which others will remove it", id(), e);
+        }
+    }
+}

@@ -1,0 +1,268 @@
+package dev.regente.election.lease.runtime;
+
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.ChangeRow;
+import dev.regente.election.protocol.ElectionMessage.RowAnswer;
+import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.wire.ElectionCodec;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Carries out the requests of kernels to the lease store, on a thread of its own: a store may need long, or a pool may have no free
+ * connection. Requests that were queued meanwhile form a batch. From time to time it renews this candidate, and lists the others.
+ */
+public final class StoreThread {
+    private static final Logger LOG = LoggerFactory.getLogger(StoreThread.class);
+
+    /** Further requests are dropped: the kernels send them again. */
+    private static final int MAX_QUEUED = 100_000;
+
+    private static final long ONE_SECOND_NANOS = 1_000_000_000L;
+
+    private static final ElectionCodec CODEC = new ElectionCodec();
+    private static final Request END = new Request("", null, answer -> {});
+
+    /** A request of a kernel. Without a change it ends the thread. */
+    private record Request(String election, @Nullable ChangeRow change, Consumer<byte[]> onAnswer) {
+        boolean isEnd() {
+            return change == null;
+        }
+
+        /** Whether a later request makes this one needless: a read, or the same write. */
+        boolean isReplacedBy(Request later) {
+            return !later.isEnd()
+                    && election.equals(later.election)
+                    && (change.next() == null
+                            || (change.next().equals(later.change.next())
+                                    && change.expected().equals(later.change.expected())));
+        }
+    }
+
+    private final Membership membership;
+    private final EventLoop loop;
+    private final Consumer<Map<NodeId, Address>> onCandidates;
+    private final LastingThread thread;
+    private final LinkedBlockingQueue<Request> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
+    private Supplier<Address> ownAddress;
+    private volatile boolean abandoned;
+    private volatile boolean started;
+    /** Why the store could not be used the last time; null if it could. */
+    private volatile @Nullable String failure;
+    /** Why elections have no row. The others go on. */
+    private final Map<String, String> refused = new ConcurrentHashMap<>();
+    /** Since when the store has owed a good answer; null if it owes none. */
+    private volatile @Nullable Long waitingSinceNanos;
+
+    private long renewalDueNanos;
+
+    /** @param onCandidates gets the addresses of the other candidates, on the loop */
+    public StoreThread(
+            String name, Membership membership, EventLoop loop, Consumer<Map<NodeId, Address>> onCandidates) {
+        this.membership = membership;
+        this.loop = loop;
+        this.onCandidates = onCandidates;
+        this.thread = new LastingThread(name, this::next, this::failed);
+    }
+
+    /** @param newOwnAddress returns where this node listens for the other candidates; may block */
+    public void start(Supplier<Address> newOwnAddress) {
+        ownAddress = newOwnAddress;
+        renewalDueNanos = NanoClock.nanos();
+        started = true;
+        thread.start();
+    }
+
+    /**
+     * Queues the message of an election's kernel. To its host the store is a participant like a peer, which exchanges bytes.
+     *
+     * @param onAnswer called on the loop
+     */
+    public void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
+        try {
+            queue.offer(new Request(election, (ChangeRow) CODEC.decode(message).body(), onAnswer));
+        } catch (MalformedMessage e) {
+            throw new IllegalArgumentException(e);
+        }
+    }
+
+    /** Says for how long the store has not answered, or has failed, and why; null if it works. Thread-safe. */
+    public @Nullable String problem() {
+        Long since = waitingSinceNanos;
+        String reason = failure;
+        String store = "the " + membership.settings.name();
+        long seconds = since == null ? 0 : (NanoClock.nanos() - since) / ONE_SECOND_NANOS;
+        if (reason != null) {
+            return store + " has failed" + (seconds == 0 ? "" : " for " + seconds + " s") + ": " + reason;
+        }
+        return seconds == 0 ? null : store + ", or its connection pool, has not answered for " + seconds + " s";
+    }
+
+    /**
+     * Adds to the explanation of an election what is wrong with the store, and why this node only follows. Thread-safe.
+     *
+     * @param isAlone whether there are other candidates, and none of them is connected
+     */
+    public Explanation explain(Explanation state, String election, boolean isAlone) {
+        String store = membership.settings.name();
+        String problem = refused.getOrDefault(election, problem());
+        Explanation answer = problem == null ? state : state.with(store.replace(' ', '-'), problem);
+        String obstacle = membership.obstacle;
+        answer = obstacle == null ? answer : answer.with("waits", obstacle);
+        String slower = "no other candidate is connected, so that only the " + store + " shows a failed leader";
+        return isAlone ? answer.with("slower", slower) : answer;
+    }
+
+    /** Whether this node listens, and connects to the other candidates. */
+    public boolean hasPort() {
+        return membership.hasPort;
+    }
+
+    private void begin() {
+        if (waitingSinceNanos == null) {
+            waitingSinceNanos = NanoClock.nanos();
+        }
+    }
+
+    private void succeeded() {
+        failure = null;
+        waitingSinceNanos = null;
+    }
+
+    /** Ends the thread after all queued requests. */
+    public void stop() {
+        if (!queue.offer(END)) {
+            abandon();
+        }
+    }
+
+    /** Ends the thread after the present request, and drops the queued ones. May be called more than once. */
+    public void abandon() {
+        abandoned = true;
+        queue.clear();
+        queue.offer(END);
+    }
+
+    /** Waits for the thread to end. Returns false if it still runs after {@code millis}. */
+    public boolean awaitStop(long millis) throws InterruptedException {
+        return !started || thread.awaitEnd(millis);
+    }
+
+    private boolean next() throws InterruptedException, RegisterException {
+        if (!abandoned && NanoClock.nanos() - renewalDueNanos >= 0) {
+            renewalDueNanos = NanoClock.nanos() + membership.interval().toNanos();
+            renew();
+        }
+        Request first = queue.poll(Math.max(0, renewalDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
+        boolean lasts = !abandoned && (first == null || carryOut(first));
+        if (!lasts) {
+            membership.leave();
+        }
+        return lasts;
+    }
+
+    private void renew() throws RegisterException {
+        begin();
+        try {
+            Map<NodeId, Address> others = membership.renew(ownAddress);
+            if (hasPort()) {
+                loop.execute(() -> onCandidates.accept(others));
+            }
+            succeeded();
+        } catch (IOException e) {
+            failed(e);
+        }
+    }
+
+    /** Carries out a request and all that are queued when there is a connection for it. Returns false at the end. */
+    private boolean carryOut(Request first) {
+        List<Request> batch = new ArrayList<>(List.of(first));
+        try {
+            if (!first.isEnd()) {
+                begin();
+                membership.session.batch(() -> {
+                    queue.drainTo(batch);
+                    carryOut(batch);
+                });
+                succeeded();
+            }
+        } catch (IOException | RuntimeException e) {
+            failed(e);
+            // whether the present request has changed the row is unknown
+            batch.forEach(request -> answer(request, null));
+        }
+        return batch.stream().noneMatch(Request::isEnd);
+    }
+
+    private void carryOut(List<Request> batch) throws IOException {
+        for (int i = 0; i < batch.size() && !abandoned; i++) {
+            Request request = batch.get(i);
+            boolean isNeeded = !request.isEnd()
+                    && batch.subList(i + 1, batch.size()).stream().noneMatch(request::isReplacedBy);
+            if (isNeeded) {
+                answer(request, change(request.election(), request.change()));
+            }
+        }
+    }
+
+    /** Returns the row after a request. While this process is no candidate, it only reads or releases. */
+    private @Nullable RegisterRow change(String election, ChangeRow change) throws IOException {
+        RegisterRow next = change.next();
+        try {
+            LeaseRecord now = next == null || (membership.obstacle != null && next.holder() != null)
+                    ? membership.session.read(election)
+                    : membership.session.compareAndSet(election, toRecord(change.expected()), toRecord(next));
+            refused.remove(election);
+            NodeId holder = now.holder() == 0 ? null : NodeId.of(now.holder());
+            return new RegisterRow(now.token(), holder, now.identity(), now.version());
+        } catch (LeaseStore.RefusedException e) {
+            if (refused.put(election, e.getMessage()) == null) {
+                LOG.error("nobody can lead in '{}': {}", election, e.getMessage());
+            }
+            return null;
+        }
+    }
+
+    private static LeaseRecord toRecord(RegisterRow row) {
+        return new LeaseRecord(
+                row.term(), row.holder() == null ? 0 : row.holder().number(), row.identity(), row.version());
+    }
+
+    private void answer(Request request, @Nullable RegisterRow row) {
+        if (!request.isEnd()) {
+            ElectionMessage answer =
+                    new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
+            loop.execute(() -> request.onAnswer().accept(CODEC.encode(answer)));
+        }
+    }
+
+    private void failed(Throwable e) {
+        if (e instanceof InterruptedException) {
+            LOG.warn("the thread for the lease store was interrupted, and goes on");
+        } else if (e instanceof IOException || e instanceof RuntimeException) {
+            failure = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+        } else {
+            loop.report(e);
+            abandoned = true;
+        }
+    }
+}
