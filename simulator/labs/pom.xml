@@ -61,6 +61,7 @@
         <includes>
           <include>dev/regente/sim/algorithm/paper/AlgorithmKernel.java</include>
           <include>dev/regente/sim/algorithm/paper/CountedMessage.java</include>
+          <include>dev/regente/sim/algorithm/paper/Sale.java</include>
           <include>dev/regente/sim/algorithm/paper/Setting.java</include>
         </includes>
       </resource>

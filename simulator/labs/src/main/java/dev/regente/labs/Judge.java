@@ -17,6 +17,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,10 +61,11 @@ final class Judge {
     /** Runs a test, until the first run that fails. */
     Verdict judge(Lab.Test test, long firstSeed) {
         for (int run = 0; run < test.runs(); run++) {
-            RunningNodes runningNodes = new RunningNodes();
             String reason;
             try {
-                reason = reason(test, run(test, firstSeed + run, List.of(runningNodes)), runningNodes);
+                reason = test.search() == null
+                        ? run(test, firstSeed + run, List.of()).reason()
+                        : search(test, firstSeed + run).reason();
             } catch (ChildJvm.Unfinished e) {
                 if (!e.isEndless()) {
                     throw e;
@@ -79,14 +81,18 @@ final class Judge {
 
     /** Repeats one run, and writes its trace and a page that shows it. */
     String show(Lab.Test test, long seed, Consumer<String> trace, Path page) throws IOException {
+        if (test.search() != null) {
+            Files.deleteIfExists(page);
+            Searched searched = search(test, seed);
+            searched.search().show(test.name().en(), trace, page);
+            return searched.reason();
+        }
         try (ViewFiles files = new ViewFiles(scenario(test, seed), page, null)) {
             List<Checker> watchers = new ArrayList<>(files.watchers());
             watchers.add(new Trace(trace));
-            RunningNodes runningNodes = new RunningNodes();
-            watchers.add(runningNodes);
-            ScenarioRun.Outcome outcome = run(test, seed, watchers);
-            files.end(outcome);
-            return reason(test, outcome, runningNodes);
+            Run run = run(test, seed, watchers);
+            files.end(run.outcome());
+            return run.reason();
         }
     }
 
@@ -95,15 +101,30 @@ final class Judge {
         run(test, seed, List.of());
     }
 
-    private ScenarioRun.Outcome run(Lab.Test test, long seed, List<Checker> watchers) {
+    /** A run or a search that has ended, and why it failed; null if it passed. */
+    private record Run(ScenarioRun.Outcome outcome, String reason) {}
+
+    private record Searched(SalesSearch search, String reason) {}
+
+    private Searched search(Lab.Test test, long seed) {
         kernels.begin(lab, test, seed);
-        StudentSystem system = new StudentSystem();
+        SalesSearch search = new SalesSearch(kernels, scenario(test, seed), test.search());
+        String reason = search.run();
+        kernels.end();
+        return new Searched(search, reason);
+    }
+
+    private Run run(Lab.Test test, long seed, List<Checker> watchers) {
+        kernels.begin(lab, test, seed);
+        StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
+        RunningNodes runningNodes = new RunningNodes();
         List<Checker> all = new ArrayList<>(watchers);
-        all.add(system.successorCheck);
+        all.addAll(List.of(runningNodes, system.successorCheck, system.clients));
         ScenarioRun.Outcome outcome =
                 new ScenarioRun(system, scenario(test, seed)).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.end();
-        return outcome;
+        String reason = reason(test, outcome, runningNodes);
+        return new Run(outcome, reason == null ? system.clients.missing() : reason);
     }
 
     private Scenario scenario(Lab.Test test, long seed) {
@@ -205,6 +226,12 @@ final class Judge {
                 true,
                 place -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(place) : place));
 
+        private final SalesClients clients;
+
+        StudentSystem(SalesClients clients) {
+            this.clients = clients;
+        }
+
         @Override
         public String name() {
             return "election";
@@ -217,7 +244,7 @@ final class Judge {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            return new AlgorithmRun(algorithm, scenario);
+            return new AlgorithmRun(algorithm, scenario, clients::schedule);
         }
     }
 }

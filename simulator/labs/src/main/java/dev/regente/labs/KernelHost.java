@@ -6,6 +6,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
+import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -27,7 +28,7 @@ final class KernelHost {
     private final Wire wire;
     private final HandlerLimit limit;
     private final List<ReportedKernel> kernels = new ArrayList<>();
-    private final List<Object> messages = new ArrayList<>();
+    private SentMessages messages = new SentMessages(false);
     private KernelFactory factory;
 
     private KernelHost(Wire wire, HandlerLimit limit) {
@@ -48,7 +49,7 @@ final class KernelHost {
             Op request = Op.read(wire);
             switch (request) {
                 case LOAD -> load();
-                case BEGIN -> clear();
+                case BEGIN -> clear(wire.flag());
                 case CREATE -> quietly(() -> create(setting()));
                 case EVENT -> {
                     ReportedKernel kernel = kernels.get(wire.integer());
@@ -86,19 +87,19 @@ final class KernelHost {
         factory = Program.read(wire).inThisJvm();
     }
 
-    private void clear() {
+    private void clear(boolean search) {
         kernels.clear();
-        messages.clear();
+        messages = new SentMessages(search);
     }
 
     private void rehearse() throws IOException {
-        clear();
+        clear(false);
         Lab lab = Lab.readVisible(wire);
         long seed = wire.number();
         try {
             new Judge(lab, this::create).rehearse(lab.tests().get(0), seed);
         } catch (RuntimeException | OutOfMemoryError e) { // too many messages for this JVM, most likely
-            clear();
+            clear(false);
             threw(StudentException.of(e));
         }
         Op.END.write(wire);
@@ -243,6 +244,7 @@ final class KernelHost {
             case "failed" -> new Event.PersistFailed<>(wire.number(), wire.text());
             case "up" -> new Event.LinkUp<>(NodeId.of(wire.integer()));
             case "down" -> new Event.LinkDown<>(NodeId.of(wire.integer()));
+            case "sale" -> new Event.Asked<>(new Sale(wire.text().intern()));
             default -> throw new IOException("unknown: " + kind);
         };
     }

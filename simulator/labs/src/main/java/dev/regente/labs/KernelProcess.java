@@ -7,6 +7,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
+import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         kernels = 0;
         sent = 0;
         ended = false;
-        rehearsed = !test.hidden();
+        rehearsed = !test.hidden() && test.search() == null;
         exchange(() -> {
             if (jvm == null) {
                 jvm = new ChildJvm(sandbox, KernelHost.class);
@@ -79,6 +80,8 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
             if (rehearsed) {
                 lab.writeVisible(test, wire);
                 wire.number(seed).flush();
+            } else {
+                wire.flag(test.search() != null);
             }
             return null;
         });
@@ -151,8 +154,9 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         switch (op) {
             case SEND -> {
                 int to = wire.integer();
-                Sent message =
-                        new Sent(sent++, wire.text(), wire.constant(CountedMessage.Purpose.class), wire.integer());
+                sent++;
+                Sent message = new Sent(
+                        wire.integer(), wire.text(), wire.constant(CountedMessage.Purpose.class), wire.integer());
                 if (host != null) {
                     if (sent > MAX_SENT) {
                         throw new IllegalStateException("more than " + MAX_SENT + " messages in one run");
@@ -314,8 +318,10 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                 wire.text("up").number(up.peer().number());
             } else if (event instanceof Event.LinkDown<Sent> down) {
                 wire.text("down").number(down.peer().number());
+            } else if (event instanceof Event.Asked<Sent> asked && asked.ask() instanceof Sale sale) {
+                wire.text("sale").text(sale.id());
             } else {
-                throw new IllegalArgumentException("labs ask nothing of kernels: " + event);
+                throw new IllegalArgumentException("labs ask kernels only for sales: " + event);
             }
         }
 

@@ -3,6 +3,7 @@ package dev.regente.labs;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -24,8 +25,20 @@ import java.util.Set;
 record Lab(String name, Text title, String kernel, boolean successorOnly, List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
     private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "tests");
-    private static final Set<String> TEST_KEYS =
-            Set.of("name", "hint", "points", "scenario", "set", "runs", "ids", "leader", "messages", "hidden");
+    private static final int MAX_STATES = 1_000_000;
+    private static final Set<String> TEST_KEYS = Set.of(
+            "name",
+            "hint",
+            "points",
+            "scenario",
+            "set",
+            "runs",
+            "ids",
+            "leader",
+            "messages",
+            "sales",
+            "search",
+            "hidden");
 
     /** A text in both languages. */
     record Text(String en, String pt) {
@@ -46,12 +59,17 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         LOWEST
     }
 
+    /** A search of all orders of events within these bounds, which ends after about this many states. */
+    record Search(long states, Bounds bounds) {}
+
     /**
      * A test. Each run has a different seed, and so different latencies, losses and faults.
      *
      * @param hint explains a failure
      * @param randomIds whether each run draws the ids of its nodes, so that no node can know the highest without asking
      * @param messages the most messages per run, without heartbeats; below zero for any number
+     * @param sales when clients send sales, as {@link SalesClients.Order} reads it
+     * @param search null for a test with seeded runs
      * @param hidden whether only the teacher runs it
      */
     record Test(
@@ -65,9 +83,13 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
             boolean randomIds,
             Leader leader,
             long messages,
+            List<String> sales,
+            Search search,
             boolean hidden) {
         private Test worth(int other) {
-            return new Test(number, name, hint, other, scenario, settings, runs, randomIds, leader, messages, hidden);
+            return new Test(
+                    number, name, hint, other, scenario, settings, runs, randomIds, leader, messages, sales, search,
+                    hidden);
         }
     }
 
@@ -104,6 +126,10 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         for (ScenarioSetting setting : test.settings()) {
             wire.text(setting.key()).text(setting.value());
         }
+        wire.number(test.sales().size());
+        for (String sale : test.sales()) {
+            wire.text(sale);
+        }
     }
 
     static Lab readVisible(Wire wire) throws IOException {
@@ -115,8 +141,13 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         for (int left = wire.integer(); left > 0; left--) {
             settings.add(new ScenarioSetting(wire.text(), wire.text()));
         }
+        List<String> sales = new ArrayList<>();
+        for (int left = wire.integer(); left > 0; left--) {
+            sales.add(wire.text());
+        }
         Text none = new Text("", "");
-        Test test = new Test(1, none, none, 0, scenario, settings, 1, randomIds, Leader.NOT_ASKED, -1, false);
+        Test test =
+                new Test(1, none, none, 0, scenario, settings, 1, randomIds, Leader.NOT_ASKED, -1, sales, null, false);
         return new Lab("", none, kernel, successorOnly, List.of(test));
     }
 
@@ -166,7 +197,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         List<ScenarioSetting> settings = new ArrayList<>();
         node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
         String scenario = node.path("scenario").asText("scenario.yaml");
-        int runs = node.path("runs").asInt(20);
+        int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
             throw new ScenarioException(place + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
         }
@@ -188,7 +219,43 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
                     default -> Leader.NOT_ASKED;
                 },
                 node.path("messages").asLong(-1),
+                sales(place, node.path("sales")),
+                node.has("search") ? search(place, node.get("search")) : null,
                 node.path("hidden").asBoolean());
+    }
+
+    private static List<String> sales(String place, JsonNode node) {
+        if (!node.isMissingNode() && (!node.isArray() || node.size() > Ledger.MAX_SALES)) {
+            throw new ScenarioException(
+                    place + ": sales is a list of at most " + Ledger.MAX_SALES + " times, such as [1s, 2s to 3]");
+        }
+        List<String> sales = new ArrayList<>();
+        node.forEach(each -> sales.add(each.asText()));
+        try {
+            sales.forEach(SalesClients.Order::parse);
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(place + ": " + e.getMessage());
+        }
+        return List.copyOf(sales);
+    }
+
+    private static Search search(String place, JsonNode node) {
+        long states = node.path("states").asLong();
+        if (states < 1 || states > MAX_STATES) {
+            throw new ScenarioException(
+                    place + ": a search has from 1 to " + MAX_STATES + " states, such as { states: 20000, timers: 2 }");
+        }
+        List<String> bounds = new ArrayList<>();
+        node.fieldNames().forEachRemaining(key -> {
+            if (!key.equals("states")) {
+                bounds.add(key + "=" + node.get(key).asText());
+            }
+        });
+        try {
+            return new Search(states, Bounds.parse(String.join(" ", bounds)));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(place + ": " + e.getMessage());
+        }
     }
 
     /** Reads one text for both languages, or one for each. */

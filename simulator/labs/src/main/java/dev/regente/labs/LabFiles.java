@@ -22,7 +22,7 @@ record LabFiles(String name, Path directory) {
     private static final Pattern COMMENT = Pattern.compile("(?m)(?<=(/\\*\\*|//) ).+?(?= \\*/$|$)");
 
     /** The bundled labs, in the order of the course. */
-    static final List<String> BUNDLED = List.of("ring", "bully", "partition", "majority", "lease", "detector");
+    static final List<String> BUNDLED = List.of("ring", "bully", "partition", "majority", "lease", "detector", "log");
 
     /**
      * Finds a lab.

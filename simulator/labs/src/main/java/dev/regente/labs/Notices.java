@@ -3,6 +3,7 @@ package dev.regente.labs;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.algorithm.paper.Sale;
 import java.io.IOException;
 import java.util.Objects;
 
@@ -31,6 +32,8 @@ final class Notices {
         } else if (notice instanceof ElectionNotice.Trusted trusted) {
             int peer = trusted.peer().number();
             begin(wire, "trusted").number(peer);
+        } else if (notice instanceof Sale.Recorded recorded) {
+            begin(wire, "recorded").text(reason(recorded.id()));
         }
     }
 
@@ -56,6 +59,7 @@ final class Notices {
             case "until" -> new ElectionNotice.LeadUntil(wire.number(), wire.number());
             case "suspected" -> new ElectionNotice.Suspected(NodeId.of(wire.integer()), wire.text());
             case "trusted" -> new ElectionNotice.Trusted(NodeId.of(wire.integer()));
+            case "recorded" -> new Sale.Recorded(wire.text());
             default -> throw new IOException("unknown: " + kind);
         };
     }

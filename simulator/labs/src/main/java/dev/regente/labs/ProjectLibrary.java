@@ -39,7 +39,7 @@ final class ProjectLibrary {
                     KERNEL + "Value",
                     "dev/regente/election/protocol/ElectionNotice"),
             "simulator-core",
-            List.of(PAPER + "AlgorithmKernel", PAPER + "CountedMessage", PAPER + "Setting"));
+            List.of(PAPER + "AlgorithmKernel", PAPER + "CountedMessage", PAPER + "Sale", PAPER + "Setting"));
 
     private ProjectLibrary() {}
 

@@ -8,7 +8,6 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
 import java.util.Objects;
 
 /**
@@ -17,7 +16,7 @@ import java.util.Objects;
  */
 final class Reporter implements Host<Object> {
     private final Wire wire;
-    private final List<Object> messages;
+    private final SentMessages messages;
     private final Host<Object> rehearsal;
     private final long now;
 
@@ -27,7 +26,7 @@ final class Reporter implements Host<Object> {
      * @param messages gets the messages, which the grader knows by their index; unused in a rehearsed run
      * @param rehearsal null if the grader runs the simulation
      */
-    Reporter(Wire wire, List<Object> messages, Host<Object> rehearsal, long now) {
+    Reporter(Wire wire, SentMessages messages, Host<Object> rehearsal, long now) {
         this.wire = wire;
         this.messages = messages;
         this.rehearsal = rehearsal;
@@ -80,12 +79,10 @@ final class Reporter implements Host<Object> {
         CountedMessage.Purpose purpose = counted == null ? CountedMessage.Purpose.ELECTION : counted.purpose();
         int ids = counted == null ? 0 : counted.ids();
         require(type, purpose);
-        if (rehearsal == null) {
-            messages.add(message);
-        }
+        int number = rehearsal == null ? messages.add(message) : 0;
         report(() -> {
             Op.SEND.write(wire);
-            wire.number(to.number()).text(type).constant(purpose).number(ids);
+            wire.number(to.number()).number(number).text(type).constant(purpose).number(ids);
         });
     }
 

@@ -118,7 +118,8 @@ final class TestCommand extends LabCommand.Base {
     private int show(Lab.Test test, Judge judge, Words words, PrintWriter out) throws IOException {
         Path page = project.resolve("test-" + test.number() + "-seed-" + seed + ".html");
         String reason = judge.show(test, seed, out::println, page);
-        out.println(words.say("page", page, reason == null ? words.say("held") : words.reason(reason)));
+        String result = reason == null ? words.say("held") : words.reason(reason);
+        out.println(Files.exists(page) ? words.say("page", page, result) : result);
         return reason == null ? LabCommand.PASSED : LabCommand.FAILED;
     }
 }

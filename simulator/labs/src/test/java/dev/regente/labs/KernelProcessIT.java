@@ -55,6 +55,8 @@ class KernelProcessIT {
                     test.randomIds(),
                     test.leader(),
                     test.messages(),
+                    test.sales(),
+                    test.search(),
                     hidden));
         }
         return new Lab(lab.name(), lab.title(), lab.kernel(), lab.successorOnly(), tests);
@@ -76,7 +78,7 @@ class KernelProcessIT {
 
     /** Whether the grader sends each event, or the other JVM rehearses a run, the result is that of "lab test". */
     @ParameterizedTest
-    @ValueSource(strings = {"ring", "bully", "partition", "majority", "lease", "detector"})
+    @ValueSource(strings = {"ring", "bully", "partition", "majority", "lease", "detector", "log"})
     void verdictsAreThoseOfThisJvm(String name) throws Exception {
         List<String> sources = new ArrayList<>(List.of(Course.solution(name)));
         Course.variants(name).stream()

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 
 /**
  * One run of an algorithm outside the election library. Records the purpose of each type of message, and what kernels
@@ -33,6 +34,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
     private final Map<String, Purpose> purposes = new TreeMap<>();
     private final Map<String, Mean> measured = new TreeMap<>();
     private final long warmUpNanos;
+    private final BiConsumer<Simulation, LeaderView> clients;
     private long idsSent;
     private long phasesOfWarmUp;
 
@@ -44,6 +46,12 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     /** Creates a run of this algorithm in the scenario, whatever algorithm the scenario names. */
     public AlgorithmRun(SimulatedAlgorithm algorithm, Scenario scenario) {
+        this(algorithm, scenario, (simulation, leaders) -> {});
+    }
+
+    /** Creates a run with clients, which {@code clients} schedules before the first event. */
+    public AlgorithmRun(SimulatedAlgorithm algorithm, Scenario scenario, BiConsumer<Simulation, LeaderView> clients) {
+        this.clients = clients;
         this.algorithm = algorithm;
         this.program = algorithm.program(scenario);
         this.view = new LeaderView(scenario.cluster().initialLeader());
@@ -58,6 +66,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public void workload(Simulation simulation) {
+        clients.accept(simulation, view);
         if (warmUpNanos > 0) {
             simulation.at(
                     warmUpNanos,

@@ -1,0 +1,94 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * What the nodes of a replicated log have recorded, and the rules for the next sale. Immutable: a search keeps one in
+ * each state.
+ *
+ * @param order all sales that any process has recorded, in the only order that is still possible
+ * @param counts how many of them each running process has recorded
+ */
+record Ledger(List<String> order, Map<NodeId, Integer> counts) {
+    static final Ledger EMPTY = new Ledger(List.of(), Map.of());
+    /** The name of the property in violations. */
+    static final String PROPERTY = "sales";
+    /** All ids have two digits, so that none is a part of another. */
+    static final int MAX_SALES = 99;
+
+    /** Returns the id of a sale, from 1. It is interned, so that {@code ==} does the same in every test. */
+    static String id(int number) {
+        return String.format(Locale.ROOT, "sale-%02d", number).intern();
+    }
+
+    int count(NodeId node) {
+        return counts.getOrDefault(node, 0);
+    }
+
+    /**
+     * Returns why a node must not record this sale next; null if it may.
+     *
+     * @param sold the ids that clients may have sent
+     */
+    String refusal(NodeId node, String sale, List<String> sold) {
+        int position = count(node);
+        if (!sold.contains(sale)) {
+            return "records \"" + PlainText.brief(String.valueOf(sale)) + "\", which no client has sent";
+        } else if (order.subList(0, position).contains(sale)) {
+            return "records " + sale + " twice";
+        } else if (position < order.size() && !order.get(position).equals(sale)) {
+            return "records " + sale + " in position " + (position + 1) + ", where " + order.get(position)
+                    + " was recorded before";
+        }
+        return null;
+    }
+
+    /** Returns the ledger after a sale that was not {@linkplain #refusal refused}. */
+    Ledger with(NodeId node, String sale) {
+        List<String> longer = new ArrayList<>(order);
+        if (count(node) == order.size()) {
+            longer.add(sale);
+        }
+        Map<NodeId, Integer> more = new TreeMap<>(counts);
+        more.put(node, count(node) + 1);
+        return new Ledger(longer, more);
+    }
+
+    /** Returns the ledger after the end of a process. */
+    Ledger without(NodeId node) {
+        Map<NodeId, Integer> fewer = new TreeMap<>(counts);
+        fewer.remove(node);
+        return new Ledger(order, fewer);
+    }
+
+    /** Returns why a recorded sale can still be lost; null if these many disks are a majority. */
+    static String atRisk(String sale, long disks, int nodes) {
+        return 2 * disks > nodes
+                ? null
+                : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks";
+    }
+
+    /** Whether the id of a sale is somewhere in these stores. Their format is the student's choice. */
+    static boolean isOnDisk(String sale, Map<String, List<Value>> stores) {
+        return stores.values().stream().flatMap(List::stream).anyMatch(each -> contains(each, sale));
+    }
+
+    private static boolean contains(Value value, String sale) {
+        if (value instanceof Value.Text text) {
+            return text.value().contains(sale);
+        } else if (value instanceof Value.Bytes bytes) {
+            return new String(bytes.toArray(), StandardCharsets.ISO_8859_1).contains(sale);
+        } else if (value instanceof Value.Seq seq) {
+            return seq.items().stream().anyMatch(item -> contains(item, sale));
+        }
+        return value instanceof Value.Rec rec
+                && (rec.has(sale) || rec.fields().values().stream().anyMatch(field -> contains(field, sale)));
+    }
+}
