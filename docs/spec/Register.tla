@@ -5,9 +5,10 @@
    - A crash and the restart are one step.
    - Time is relative: a lease and a wait are ticks that remain, age counts the ticks since the last write was sent.
    Leased: the level leased. At tokens a candidate may take the row at any time, because it may suspect the leader at any time.
+   Deletes: the row may be deleted. That draws a new random number, as a restart does, and counts against MaxRestart.
    Mut: the rules taken out, with the names of dev.regente.election.lease.kernel.RegisterRule. Clocks do not drift here. *)
 EXTENDS Naturals, FiniteSets, TLC
-CONSTANTS Nodes, None, MaxVer, D, MaxRestart, Leased, Mut
+CONSTANTS Nodes, None, MaxVer, D, MaxRestart, Leased, Deletes, Mut
 
 M(x) == x \in Mut
 Max(a, b) == IF a > b THEN a ELSE b
@@ -28,11 +29,12 @@ Init ==
   /\ row = First /\ wr = {} /\ over = {} /\ nres = 0 /\ err = {}
   /\ ans = [n \in Nodes |-> None]
   /\ st = [n \in Nodes |-> New(0)]
-  /\ holder = [t \in 1..(MaxVer + 1) |-> <<None, 0>>]
+  /\ holder = [t \in 1..((MaxRestart + 1) * MaxVer + 1) |-> <<None, 0>>]
 
 Own(n, r) == r.h = n /\ r.p = st[n].p
 IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3].t \/ M("EXACT_RELEASE"))
-MayTake(n) == LET r == st[n].know IN r.h = None \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
+IsFree(r) == r.h = None /\ (r.p = 0 \/ M("UNKNOWN_IS_HELD"))      \* with a number and no holder, the holder is unknown
+MayTake(n) == LET r == st[n].know IN IsFree(r) \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
 
 Hold(n) ==           \* takes or renews the row: RegisterAccess.hold
   LET s == st[n]
@@ -107,6 +109,11 @@ Restart(n) ==        \* a new process, which knows nothing
   /\ ans' = [ans EXCEPT ![n] = None]
   /\ UNCHANGED <<row, wr, over, holder, err>>
 
+Delete ==            \* the store finds its row gone, and writes one with the highest term: LeaseRecord.unknown
+  /\ Deletes /\ nres < MaxRestart /\ nres' = nres + 1
+  /\ row' = [t |-> row.t, h |-> None, p |-> nres + 1, v |-> 0]
+  /\ UNCHANGED <<wr, ans, st, over, holder, err>>
+
 Dec(x) == IF x = 0 THEN 0 ELSE x - 1
 Tick ==
   /\ st' = [n \in Nodes |-> [st[n] EXCEPT !.lease = Dec(@), !.hold = IF st[n].lease <= 1 THEN 0 ELSE @,
@@ -118,6 +125,7 @@ Next ==
   \/ \E n, l \in Nodes : Hear(n, l)
   \/ \E n \in Nodes, o \in over : HearRelease(n, o)
   \/ \E w \in wr : Write(w)
+  \/ Delete
   \/ Tick
 
 Spec == Init /\ [][Next]_vars
@@ -129,9 +137,9 @@ S2 == Leased => Cardinality({n \in Nodes : st[n].lease > 0}) <= 1      \* one le
 NeverYields == \A n, l \in Nodes : st[n].hold > 0 => ~ENABLED Hear(n, l)
 NeverLearnsUnwritten == \A n \in Nodes : st[n].know.v <= row.v
 
-(* Fewer states: what no later step can read is left out. The version of the row never falls. *)
+(* Fewer states: what no later step can read is left out. Only a deletion lowers the version of the row. *)
 Sym == Permutations(Nodes)
-View == <<row, {w \in wr : w[1] = row \/ w[1].v > row.v}, ans, over, holder, nres, err,
-          [n \in Nodes |-> [st[n] EXCEPT !.wait = IF ~Leased \/ st[n].know.h = None \/ Own(n, st[n].know) THEN 0 ELSE @,
+View == <<row, {w \in wr : w[1] = row \/ (Deletes /\ nres < MaxRestart) \/ w[1].v > row.v}, ans, over, holder, nres, err,
+          [n \in Nodes |-> [st[n] EXCEPT !.wait = IF ~Leased \/ IsFree(st[n].know) \/ Own(n, st[n].know) THEN 0 ELSE @,
                                          !.age = IF st[n].want.h = None THEN 0 ELSE @]]>>
 =============================================================================

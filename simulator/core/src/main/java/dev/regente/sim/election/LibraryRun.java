@@ -198,6 +198,15 @@ final class LibraryRun implements SystemRun {
     }
 
     @Override
+    public void deleteRecord(Simulation simulation, NodeId node) {
+        if (program instanceof RegisterProgram store && store.register().equals(node)) {
+            simulation.ask(node, ElectionProgram.PART, new RegisterNode.Delete(simulation.now() + 1));
+        } else {
+            SystemRun.super.deleteRecord(simulation, node);
+        }
+    }
+
+    @Override
     public LeaderView leaderView() {
         return view;
     }

@@ -1,5 +1,6 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
@@ -22,6 +23,13 @@ import java.util.Objects;
  */
 public final class RegisterNode implements Kernel<ElectionMessage> {
     private static final String STORE = "row";
+
+    /**
+     * Replaces the row by one whose holder is unknown, as a store does that finds its record deleted.
+     *
+     * @param identity not 0, and different at each deletion
+     */
+    public record Delete(long identity) implements Ask {}
 
     /** An answer that waits until the write with this ticket is durable. */
     private record Answer(long ticket, NodeId to, long request, RegisterRow row) {
@@ -68,6 +76,11 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
                 && !hasFailed
                 && !received.from().equals(self)) {
             handleChange(received.from(), change, host);
+        } else if (event instanceof Event.Asked<ElectionMessage> asked
+                && asked.ask() instanceof Delete delete
+                && !hasFailed) {
+            row = new RegisterRow(row.term(), null, delete.identity(), 0);
+            lastTicket = host.persist(STORE, row.toValue());
         } else if (event instanceof Event.Durable<ElectionMessage> durable) {
             durableTicket = durable.ticket();
             answer(host);

@@ -123,6 +123,8 @@ final class FaultEffects {
             slow(nodes, slow.byNanos(), lasting, simulation::slowNode);
         } else if (fault instanceof Fault.FailDisk) {
             nodes.forEach(simulation::failDisk);
+        } else if (fault instanceof Fault.DeleteRecord) {
+            nodes.forEach(id -> system.deleteRecord(simulation, id));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -82,6 +83,12 @@ public interface SystemRun {
 
     /** Gives the running cluster these voters; returns at once. Called only if it {@link #changesMembers}. */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
+
+    /** Deletes the lease record that this node keeps. */
+    default void deleteRecord(Simulation simulation, NodeId node) {
+        throw new ScenarioException(
+                "delete-record needs the last node of the algorithm database, and " + node + " is not that");
+    }
 
     /** The time after the last fault within which all nodes agree on a leader; 0 if that is not claimed. */
     default long agreedWithinNanos() {

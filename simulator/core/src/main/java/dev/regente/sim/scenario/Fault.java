@@ -122,6 +122,9 @@ public sealed interface Fault {
     /** Every fsync of the process fails, until a restart. */
     record FailDisk(long atNanos, Target target) implements Fault {}
 
+    /** The lease record on this node is deleted, as a Kubernetes Lease can be. Its highest token survives, and its holder is unknown. */
+    record DeleteRecord(long atNanos, Target target) implements Fault {}
+
     /** Clocks are set forward. */
     record JumpClock(long atNanos, Target target, long byNanos) implements Fault {}
 

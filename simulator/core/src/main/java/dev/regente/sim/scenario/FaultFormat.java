@@ -135,6 +135,7 @@ final class FaultFormat {
                                     FOR_NEEDED))),
             kind(Fault.SlowDisk.class, Fault.SlowDisk::new, nodes("slow-disk"), by(Fault.SlowDisk::byNanos), FOR),
             kind(Fault.FailDisk.class, Fault.FailDisk::new, nodes("fail-disk")),
+            kind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, nodes("delete-record")),
             kind(Fault.JumpClock.class, Fault.JumpClock::new, nodes("jump-clock"), by(Fault.JumpClock::byNanos)),
             kind(
                     Fault.DriftClock.class,

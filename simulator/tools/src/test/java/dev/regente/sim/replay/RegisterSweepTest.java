@@ -13,10 +13,14 @@ import dev.regente.sim.election.Nomination;
 import dev.regente.sim.election.RegisterProgram;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.Target;
 import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,37 @@ class RegisterSweepTest {
             assertThat(simulation.violations()).as("seed %d", seed).isEmpty();
             assertThat(view.agreedLeader(simulation)).as("seed %d", seed).isNotNull();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"tokens", "leased"})
+    void promisesHoldWhileTheRecordIsDeleted(String safety) {
+        for (long seed = 1; seed <= SCHEDULES; seed++) {
+            Scenario scenario = ElectionScenarios.database(safety, 3, seed);
+            List<Fault> faults = new ArrayList<>(scenario.faults());
+            new SplittableRandom(seed)
+                    .longs(4, 0, 10_000_000_000L)
+                    .forEach(at -> faults.add(new Fault.DeleteRecord(at, Target.of(NodeId.of(4)))));
+            GeneratedRun.check(new ElectionSystem(), scenario.withFaults(faults));
+        }
+    }
+
+    @Test
+    void deletedRecordTakenForFreeMakesTwoLeaders() {
+        String deleted = """
+                name: the record is deleted under a leader that nobody hears
+                until: 8s
+                cluster: { algorithm: database, safety: leased, nodes: 3, lease: 3s, without: [%s] }
+                faults:
+                  - { at: 1s, partition: [[1], [2]] }
+                  - { at: %dms, delete-record: 3 }
+                """;
+        List<Violation> withoutRule = new ArrayList<>();
+        for (int at = 1_000; at < 4_000; at += 250) {
+            assertThat(run(deleted.formatted("", at)).violations()).isEmpty();
+            withoutRule.addAll(run(deleted.formatted("unknown-is-held", at)).findings());
+        }
+        assertThat(withoutRule).extracting(Violation::property).contains("one-leader-at-a-time");
     }
 
     /** The database forgets its last commits, but a candidate that still runs has seen each term that it forgets. */
