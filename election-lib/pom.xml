@@ -11,6 +11,7 @@
 
   <artifactId>election-lib</artifactId>
   <name>Regente election library</name>
+  <description>Leader election with leases and fencing tokens</description>
 
   <properties>
     <regente.forks.thorough>4</regente.forks.thorough>

@@ -1,4 +1,4 @@
-# Three nodes of the sales server. docs/library/kubernetes.md explains each part and has the commands that create the secrets.
+# Three nodes of the sales server. docs/sales/kubernetes.md explains each part and has the commands that create the secrets.
 # What all nodes share is written once, at the first: &NAME marks it, and *NAME stands for it at the others.
 apiVersion: v1
 kind: List

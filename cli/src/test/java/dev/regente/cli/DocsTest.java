@@ -1,11 +1,8 @@
 package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +13,11 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import javax.tools.JavaCompiler;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks links, references and examples in the documents. */
+/** Checks links and references in the documents. */
 class DocsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)(?:\\s+\"[^\"]*\")?\\)");
     private static final Pattern CODE = Pattern.compile("(?ms)^ *```.*?^ *```|`[^`\n]*`");
@@ -30,7 +27,7 @@ class DocsTest {
     void relativeLinksHaveTargets() throws IOException {
         List<String> broken = new ArrayList<>();
         int links = 0;
-        for (Path page : pages()) {
+        for (Path page : Checkout.files(".md")) {
             Matcher link = LINK.matcher(CODE.matcher(Files.readString(page)).replaceAll(""));
             while (link.find()) {
                 String target = link.group(1);
@@ -65,25 +62,32 @@ class DocsTest {
                 .doesNotHaveDuplicates();
     }
 
+    /** The list is also the navigation of the site. */
     @Test
     void everyPageIsOnTheMap() throws IOException {
         Path docs = Checkout.ROOT.resolve("docs");
         String map = Files.readString(docs.resolve("README.md"));
-        assertThat(names(docs, ".*\\.md"))
-                .filteredOn(name -> !name.equals("README.md"))
-                .allSatisfy(name -> assertThat(map).contains("(" + name));
+        assertThat(Checkout.files(".md").stream()
+                        .map(page -> docs.relativize(page).toString().replace('\\', '/'))
+                        .filter(name -> !name.matches("\\.\\./.*|[^/]*|labs/.*/.*|internals/adr/\\d.*")))
+                .isNotEmpty()
+                .allSatisfy(name -> assertThat(map).contains("(" + name + ")"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"database", "explorer", "finding-failures", "kubernetes", "operations", "security"})
+    void pagesThatReleasedMessagesNameLeadOn(String name) {
+        assertThat(Checkout.ROOT.resolve("docs/" + name + ".md")).content().containsPattern(LINK);
     }
 
     @Test
     void testsNamedInDocumentsExist() throws IOException {
         Set<String> tests = new HashSet<>();
-        try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
-            files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(".java"))
-                    .forEach(name -> tests.add(name.substring(0, name.length() - 5)));
+        for (Path source : Checkout.files(".java")) {
+            tests.add(source.getFileName().toString().replace(".java", ""));
         }
         List<String> missing = new ArrayList<>();
-        for (Path page : pages()) {
+        for (Path page : Checkout.files(".md")) {
             Matcher test = TEST.matcher(Files.readString(page));
             while (test.find()) {
                 if (!tests.contains(test.group(1))) {
@@ -92,40 +96,6 @@ class DocsTest {
             }
         }
         assertThat(missing).as("tests that are not there").isEmpty();
-    }
-
-    /** Readers copy the program of the first page, so it must compile as it is. */
-    @Test
-    void programInReadmeCompiles() throws IOException {
-        Matcher block =
-                Pattern.compile("(?s)```java\n(.*?)```").matcher(Files.readString(Checkout.ROOT.resolve("README.md")));
-        assertThat(block.find()).as("a Java program in README.md").isTrue();
-        Path dir = Files.createDirectories(Checkout.ROOT.resolve("cli/target/readme"));
-        Path source = Files.writeString(dir.resolve("Worker.java"), block.group(1));
-        JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        assumeThat(compiler).as("a compiler in the Java that runs the tests").isNotNull();
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = compiler.run(
-                null,
-                errors,
-                errors,
-                "-proc:none",
-                "-d",
-                dir.toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                source.toString());
-        assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
-    }
-
-    private static List<Path> pages() throws IOException {
-        try (Stream<Path> files = Files.walk(Checkout.ROOT)) {
-            return files.filter(path -> path.toString().endsWith(".md"))
-                    .filter(path ->
-                            !Checkout.ROOT.relativize(path).toString().matches(".*\\b(target|resources|linters)\\b.*"))
-                    .sorted()
-                    .toList();
-        }
     }
 
     private static List<String> names(Path dir, String pattern) throws IOException {

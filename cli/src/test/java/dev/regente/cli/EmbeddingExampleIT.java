@@ -50,7 +50,7 @@ class EmbeddingExampleIT {
 
     @Test
     void guideShowsProjectUnchanged() throws IOException {
-        String guide = Files.readString(Checkout.ROOT.resolve("docs/library/embedding-guide.md"));
+        String guide = Files.readString(Checkout.ROOT.resolve("docs/start/first-program.md"));
         assertThat(Files.readAllLines(SOURCE)).hasSizeLessThanOrEqualTo(40);
         assertThat(guide).contains("```java\n" + Files.readString(SOURCE) + "```");
         assertThat(guide).contains("```xml\n" + Files.readString(EXAMPLE.resolve("pom.xml")) + "```");

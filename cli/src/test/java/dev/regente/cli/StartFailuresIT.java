@@ -233,12 +233,12 @@ class StartFailuresIT {
             Files.createFile(start.data);
             return true;
         });
-        causes.put("the record of the node's promises is damaged", start -> {
+        causes.put("the record of the node's votes is damaged", start -> {
             Path record = start.used().resolve("election-term.record");
             Files.write(record, new byte[(int) Files.size(record)]);
             return true;
         });
-        causes.put("the record of the node's promises is missing", start -> {
+        causes.put("the record of the node's votes is missing", start -> {
             Files.delete(start.used().resolve("election-term.record"));
             return true;
         });

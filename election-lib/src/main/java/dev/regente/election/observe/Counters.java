@@ -162,23 +162,26 @@ public final class Counters implements ElectionMetrics {
     public String toPrometheus(Map<String, String> labels) {
         PrometheusText text = new PrometheusText(labels);
         text.counters(
-                "regente_elections_total", "How often the known leader was lost, by cause.", "cause", sums(elections));
-        text.counter("regente_leads_total", "Leads of this node that began.", leads.sum());
-        text.counters(
-                "regente_leads_ended_total", "Leads of this node that ended, by reason.", "reason", sums(endedLeads));
-        text.histogram("regente_lead_tenure_seconds", "How long leads of this node lasted.", tenure);
-        text.histogram("regente_lease_slack_seconds", "What was left of a lead when it was extended.", slack);
-        text.histogram("regente_record_write_seconds", "Until a record was durable.", writes);
-        text.histograms("regente_echo_seconds", "From a heartbeat to its acknowledgement, by peer.", "peer", echoes);
+                "regente_elections_total",
+                "Times that no leader was known any more: start, silent, released, quorum-lost and others.",
+                "cause",
+                sums(elections));
+        text.counter("regente_leads_total", "Times that this node became the leader.", leads.sum());
+        text.counters("regente_leads_ended_total", "Leaderships of this node that ended.", "reason", sums(endedLeads));
+        text.histogram("regente_lead_tenure_seconds", "How long the leaderships of this node lasted.", tenure);
+        text.histogram("regente_lease_slack_seconds", "Time that was left of the lease when it was renewed.", slack);
+        text.histogram("regente_record_write_seconds", "Duration of a disk write, mostly its fsync.", writes);
+        text.histograms("regente_echo_seconds", "Round-trip time of a heartbeat.", "peer", echoes);
         text.counters(
                 "regente_heartbeats_missed_total",
-                "Heartbeats of others that did not come in time.",
+                "Heartbeats of the leader that did not arrive in time.",
                 "leader",
                 sums(missed));
-        text.histogram("regente_pause_seconds", "Times that this process stood still.", pauses);
+        text.histogram(
+                "regente_pause_seconds", "Pauses of this process or machine: a timer was 50 ms late or more.", pauses);
         text.counters(
                 "regente_callback_failures_total",
-                "Callbacks of the application that threw something.",
+                "Callbacks of the application that threw an exception.",
                 "callback",
                 sums(failedCallbacks));
         return text.toString();

@@ -69,11 +69,11 @@ final class Status {
                 .term()));
         text.gauge(
                 "regente_mute",
-                "1 if this node should vote and may not, as after the loss of its disk.",
+                "1 if this voter is non-voting, because its disk is new or an old copy.",
                 byElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
         text.gauge(
                 "regente_lead_remaining_seconds",
-                "How long the lead of this node lasts if it is not extended.",
+                "Time until the leadership of this node ends, unless its lease is renewed.",
                 byElection(all, it -> it.lead()
                         .map(lead -> lead.remaining().toMillis() / MILLIS)
                         .orElse(0.0)));

@@ -1,0 +1,207 @@
+package dev.regente.cli;
+
+import static java.util.stream.Collectors.joining;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.election.Election;
+import dev.regente.election.JdbcRegister;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.observe.Counters;
+import dev.regente.election.observe.ElectionHttp;
+import dev.regente.kit.FreePorts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.postgresql.ds.PGSimpleDataSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Generates the pages in {@code docs/reference} from the code, each below its own introduction. */
+@Tag("slow")
+class ReferenceTest {
+    private static final String MARK = "<!-- Generated: mvn -pl cli -am test -Dtest=ReferenceTest"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dregente.docs.rewrite=true -->\n";
+
+    private static void compare(String name, CharSequence generated) throws IOException {
+        Path page = Checkout.ROOT.resolve("docs/reference").resolve(name);
+        String text = Files.readString(page).replace("\r\n", "\n");
+        String right = text.substring(0, text.indexOf(MARK)) + MARK + generated;
+        if (Boolean.getBoolean("regente.docs.rewrite")) {
+            Files.writeString(page, right);
+        } else {
+            assertThat(text).as("%s: its comment says how to renew it", page).isEqualTo(right);
+        }
+    }
+
+    private static String prose(String text) {
+        return text.replace("%n", " ")
+                .replace("%%", "%")
+                .replaceAll("\\s+", " ")
+                .replaceAll("[<|*_\\[\\\\]", "\\\\$0")
+                .strip();
+    }
+
+    @Test
+    void commands() throws IOException {
+        Map<String, CommandLine> all = new LinkedHashMap<>();
+        for (Main.Command command : Main.COMMANDS) {
+            collect("regente " + command.name(), new CommandLine(Main.instance(command)), all);
+            if (command.name().equals("node")) {
+                collect("regente node members", new CommandLine(new MembersCommand("node")), all);
+            }
+        }
+        StringBuilder page = new StringBuilder();
+        Set<String> explained = new TreeSet<>();
+        all.forEach((name, command) -> {
+            page.append(name.split(" ").length == 2 ? "\n## " : "\n### ").append(name + "\n\n");
+            page.append(prose(String.join(
+                            " ", command.getCommandSpec().usageMessage().description())) + "\n");
+            StringBuilder rows = new StringBuilder();
+            List<String> repeated = new ArrayList<>();
+            for (ArgSpec argument : command.getCommandSpec().args()) {
+                if (argument.hidden() || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
+                    continue;
+                }
+                String row = "| " + label(argument) + " | " + prose(String.join(" ", argument.description())) + " |\n";
+                if (explained.add(row) || argument.isPositional()) {
+                    rows.append(row);
+                } else {
+                    repeated.add("`" + ((OptionSpec) argument).longestName() + "`");
+                }
+            }
+            page.append(rows.isEmpty() ? "" : "\n| argument | meaning |\n|---|---|\n" + rows);
+            page.append(repeated.isEmpty() ? "" : "\nAs above: " + String.join(", ", repeated) + ".\n");
+        });
+        compare("commands.md", page);
+    }
+
+    private static void collect(String name, CommandLine command, Map<String, CommandLine> all) {
+        if (!command.getCommandSpec().usageMessage().hidden()) {
+            all.put(name, command);
+            for (CommandLine sub : new LinkedHashSet<>(command.getSubcommands().values())) {
+                collect(name + " " + sub.getCommandName(), sub, all);
+            }
+        }
+    }
+
+    private static String label(ArgSpec argument) {
+        String value = argument.arity().max() > 0 ? argument.paramLabel() : "";
+        String text = argument instanceof OptionSpec option ? option.longestName() + " " + value : value;
+        return "`" + text.strip().replace("|", "\\|") + "`";
+    }
+
+    @Test
+    void sql() throws IOException {
+        List<String> statements =
+                new ArrayList<>(JdbcRegister.of(new PGSimpleDataSource()).tableDefinitions());
+        statements.add(JdbcGuard.of("orders").tableDefinition());
+        compare(
+                "sql.md",
+                statements.stream()
+                        .map(sql -> sql.replaceFirst(" \\(", " (\n    ")
+                                .replaceAll(", (?![a-z_]+\\))", ",\n    ")
+                                .replaceFirst("\\)$", "\n);\n"))
+                        .collect(joining("", "\n```sql\n", "```\n")));
+    }
+
+    @Test
+    void metrics() throws Exception {
+        Counters counters = new Counters();
+        counters.electionBegan("start");
+        counters.revoked(RevokeReason.CLOSED, 1);
+        counters.echo(2, 1);
+        counters.heartbeatsMissed(2, 1);
+        counters.callbackFailed("onElected");
+        String text;
+        try (Election election = Election.builder("orders")
+                        .node(1)
+                        .peers(FreePorts.peers(3))
+                        .volatileData()
+                        .build()
+                        .start();
+                ElectionHttp http = ElectionHttp.start(election, counters, 0);
+                InputStream in = URI.create("http://127.0.0.1:" + http.address().getPort() + "/metrics")
+                        .toURL()
+                        .openStream()) {
+            text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+        compare(
+                "metrics.md",
+                Pattern.compile("# HELP (\\w+) (.*)\n# TYPE \\w+ (\\w+)\n(?:\\w+\\{(.*)})?")
+                        .matcher(text)
+                        .results()
+                        .map(it -> "| `" + it.group(1) + "` | " + it.group(3) + " | " + labels(it.group(4)) + " | "
+                                + it.group(2) + " |\n")
+                        .collect(joining("", "\n| metric | type | label | meaning |\n|---|---|---|---|\n", "")));
+    }
+
+    private static String labels(String pairs) {
+        return Pattern.compile("(\\w+)=")
+                .matcher(String.valueOf(pairs))
+                .results()
+                .map(name -> name.group(1))
+                .filter(name -> !Set.of("cluster", "node", "le").contains(name))
+                .collect(joining(", "));
+    }
+
+    /** The schema is generated from the reader of scenarios. */
+    @Test
+    void scenarioKeys() throws IOException {
+        JsonNode schema = new ObjectMapper()
+                .readTree(Checkout.ROOT.resolve("docs/scenario.schema.json").toFile());
+        StringBuilder page = new StringBuilder();
+        for (String block : List.of("", "cluster", "network", "clocks", "storage", "workload", "faults", "expect")) {
+            JsonNode node = block.isEmpty() ? schema : schema.at("/properties/" + block);
+            JsonNode keys = (node.has("items") ? node.get("items") : node).get("properties");
+            page.append("\n## " + (block.isEmpty() ? "The file" : block) + "\n\n| key | value |\n|---|---|\n");
+            keys.properties()
+                    .forEach(key -> page.append("| `" + key.getKey() + "` | " + type(key.getValue()) + " |\n"));
+        }
+        compare("scenario-keys.md", page);
+    }
+
+    private static String type(JsonNode value) {
+        if (value.has("$ref")) {
+            return value.get("$ref").asText().replace("#/$defs/", "");
+        } else if (value.has("enum")) {
+            return value.get("enum")
+                    .valueStream()
+                    .map(it -> "`" + it.asText() + "`")
+                    .collect(joining(", "));
+        } else if (value.has("const")) {
+            return "`" + value.get("const").asText() + "`";
+        } else if (value.has("anyOf")) {
+            return value.get("anyOf")
+                    .valueStream()
+                    .map(ReferenceTest::type)
+                    .distinct()
+                    .collect(joining(" or "));
+        } else if (value.has("items")) {
+            return "list of " + type(value.get("items"));
+        }
+        JsonNode types = value.path("type");
+        String type = (types.isArray() ? types.valueStream() : Stream.of(types))
+                .findFirst()
+                .orElseThrow()
+                .asText();
+        return type.equals("object") ? "map" : type;
+    }
+}
