@@ -1,4 +1,4 @@
-# Offers newer versions of libraries and actions, and at once those that mend a published weakness
+# Offers newer versions of libraries and actions, and at once those that fix a published weakness
 version: 2
 updates:
   - package-ecosystem: maven
@@ -16,6 +16,6 @@ updates:
     schedule:
       interval: weekly
   - package-ecosystem: npm
-    directory: /.ci/linters
+    directories: [/.ci/linters, /release/site]
     schedule:
       interval: monthly

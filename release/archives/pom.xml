@@ -37,28 +37,11 @@
       <artifactId>election-spring-boot-starter</artifactId>
       <version>${project.version}</version>
     </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark</artifactId>
-      <version>${commonmark.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-gfm-tables</artifactId>
-      <version>${commonmark.version}</version>
-      <scope>provided</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.commonmark</groupId>
-      <artifactId>commonmark-ext-heading-anchor</artifactId>
-      <version>${commonmark.version}</version>
-      <scope>provided</scope>
-    </dependency>
   </dependencies>
 
   <properties>
-    <commonmark.version>0.27.0</commonmark.version>
+    <!-- The built site, which release/make names. Other builds pack only the Markdown. -->
+    <regente.site>target/no-site</regente.site>
   </properties>
 
   <build>
@@ -171,11 +154,6 @@
                 <ant antfile="../earlier-versions.xml">
                   <property name="repository" location="${project.build.directory}/repository"/>
                 </ant>
-                <delete dir="${project.build.directory}/pages"/>
-                <java classname="dev.regente.distribution.Pages" classpathref="maven.compile.classpath" failonerror="true" fork="true">
-                  <arg file="${maven.multiModuleProjectDirectory}"/>
-                  <arg file="${project.build.directory}/pages"/>
-                </java>
                 <java classname="dev.regente.cli.Main" classpathref="maven.compile.classpath" failonerror="true" fork="true" output="${project.build.directory}/regente.bash">
                   <arg value="completion"/>
                 </java>

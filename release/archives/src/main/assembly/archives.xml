@@ -68,8 +68,25 @@
       <outputDirectory/>
     </fileSet>
     <fileSet>
-      <directory>target/pages</directory>
+      <!-- the manual, and the examples that work without a clone -->
+      <directory>../..</directory>
       <outputDirectory/>
+      <includes>
+        <include>*.md</include>
+        <include>docs/**</include>
+        <include>examples/README.md</include>
+        <include>examples/worker/*.md</include>
+        <include>examples/worker/pom.xml</include>
+        <include>examples/worker/src/**</include>
+      </includes>
+      <excludes>
+        <exclude>docs/**/target/**</exclude>
+        <exclude>docs/**/src/**</exclude>
+      </excludes>
+    </fileSet>
+    <fileSet>
+      <directory>${regente.site}</directory>
+      <outputDirectory>manual</outputDirectory>
     </fileSet>
     <fileSet>
       <directory>target/repository</directory>
@@ -81,14 +98,7 @@
       </excludes>
     </fileSet>
     <fileSet>
-      <!-- a project to copy and begin with, which target/pages also has: its page as plain text, and the library -->
-      <directory>../../examples/worker</directory>
-      <outputDirectory>examples/worker</outputDirectory>
-      <includes>
-        <include>*.md</include>
-      </includes>
-    </fileSet>
-    <fileSet>
+      <!-- so that this project builds wherever it is copied to -->
       <directory>target/repository</directory>
       <outputDirectory>examples/worker/repository</outputDirectory>
       <includes>

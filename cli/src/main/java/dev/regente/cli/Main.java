@@ -26,7 +26,7 @@ public final class Main {
             new Command("demo", "dev.regente.cli.DemoCommand", "a whole cluster on this machine, with failures"),
             new Command("node", "dev.regente.cli.NodeCommand", "a bare election node"),
             new Command("run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
-            new Command("key", "dev.regente.cli.KeyCommand", "makes the key that nodes share"),
+            new Command("key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"),
             new Command("server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),
             new Command("sales", "dev.regente.sales.client.SalesCommand", "the sales client"),
             new Command("atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
@@ -36,7 +36,8 @@ public final class Main {
                     "clinic", "dev.regente.examples.clinic.ClinicCommand", "appointments: an example of degraded mode"),
             new Command("sim", "dev.regente.cli.SimulatorCommand", "the simulator"),
             new Command("lab", "dev.regente.labs.LabCommand", "assignments for courses, which grade themselves"),
-            new Command("bench", "dev.regente.bench.BenchCommand", "fail-over times and costs of real processes"),
+            new Command("bench", "dev.regente.bench.BenchCommand", "failover times and costs of real processes"),
+            new Command("manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
             new Command(
                     "completion", "dev.regente.cli.CompletionCommand", "lets the shell complete commands and options"));
 

@@ -1,0 +1,74 @@
+package dev.regente.cli;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
+import org.eclipse.jetty.server.handler.ResourceHandler;
+import org.eclipse.jetty.util.resource.ResourceFactory;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.ExitCode;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** {@code regente manual}: serves the site of the manual, whose scripts a browser does not run from a file. */
+@Command(
+        name = "manual",
+        mixinStandardHelpOptions = true,
+        description = "Serves the manual, with search, Javadoc and the playground, to browsers on this machine.")
+public final class ManualCommand implements Callable<Integer> {
+    @Spec
+    CommandSpec spec;
+
+    @Option(names = "--port", paramLabel = "PORT", description = "Port on 127.0.0.1. Default: any free one.")
+    int port;
+
+    @Override
+    public Integer call() throws Exception {
+        Path launcher = Path.of(System.getProperty("regente.launcher", "regente"));
+        Server server = serve(site(launcher.toAbsolutePath().getParent()), port);
+        PrintWriter out = spec.commandLine().getOut();
+        out.println("The manual is at " + server.getURI() + " until you press Ctrl-C.");
+        out.flush();
+        server.join();
+        return ExitCode.OK;
+    }
+
+    /** Finds the site from the directory of the launcher: {@code bin} of an archive, or a clone. */
+    static Path site(Path launchers) {
+        return Stream.of(launchers.resolveSibling("manual"), launchers.resolve("release/site/target/site"))
+                .filter(site -> Files.exists(site.resolve("hashmap.json")))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("only a released archive contains the site; read"
+                        + " docs/README.md, or in a clone build the site with release/site/build"));
+    }
+
+    static Server serve(Path site, int port) throws Exception {
+        if (port < 0 || port > 65_535) {
+            throw new IllegalArgumentException("--port is " + port + ", but a port is at most 65535");
+        }
+        System.setProperty("org.slf4j.simpleLogger.log.org.eclipse.jetty", "warn");
+        Server server = new Server();
+        ServerConnector connector = new ServerConnector(server);
+        connector.setHost("127.0.0.1");
+        connector.setPort(port);
+        server.addConnector(connector);
+        ResourceHandler files = new ResourceHandler();
+        files.setBaseResource(ResourceFactory.of(server).newResource(site.toRealPath()));
+        files.setWelcomeFiles("index.html");
+        files.setDirAllowed(false);
+        server.setHandler(files);
+        try {
+            server.start();
+        } catch (IOException e) {
+            server.stop();
+            throw new IllegalArgumentException("cannot listen on port " + port + "; choose another --port", e);
+        }
+        return server;
+    }
+}

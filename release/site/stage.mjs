@@ -1,0 +1,87 @@
+// Copies the pages that docs/README.md leads to, and all that they link to, into target/pages, where VitePress reads them.
+// The pages are written for a repository, so a README.md becomes an index.md, and a linked source file a page of its own.
+import {execFileSync} from 'node:child_process';
+import fs from 'node:fs';
+import path from 'node:path';
+
+const root = path.resolve('../..');
+const pages = path.resolve('target/pages');
+const CODE_OR_LINK = /^ *```[^]*?^ *```|`[^`\n]*`|<!--[^]*?-->|\]\(([^)\s#]*)(#[^)\s]*)?\)/gm;
+const LANGUAGES = {java: 'java', py: 'python', xml: 'xml', yaml: 'yaml', sh: 'sh', go: 'go', properties: 'properties', tla: 'text', cfg: 'text', txt: 'text'};
+
+const staged = new Map();
+
+function write(name, content) {
+  const file = path.join(pages, name);
+  fs.mkdirSync(path.dirname(file), {recursive: true});
+  fs.writeFileSync(file, content);
+}
+
+/** Stages a file or directory of the repository, and returns its path in the site. */
+function stage(file) {
+  if (!staged.has(file)) {
+    const source = path.join(root, file);
+    const language = LANGUAGES[path.extname(file).slice(1)];
+    if (fs.statSync(source).isDirectory()) {
+      return fs.existsSync(`${source}/README.md`) ? stage(path.posix.join(file, 'README.md')) : stageDirectory(file);
+    } else if (file.endsWith('.md')) {
+      staged.set(file, file.replace(/README\.md$/, 'index.md'));
+      write(staged.get(file), withSiteLinks(file, fs.readFileSync(source, 'utf8')));
+    } else if (language || file === 'LICENSE') {
+      const text = fs.readFileSync(source, 'utf8');
+      stageUnlisted(file, `\`\`\`\`${language ?? 'text'}\n${text.trimEnd()}\n\`\`\`\`\n`);
+    } else {
+      staged.set(file, file);
+      write(/\.(png|svg)$/.test(file) ? file : `public/${file}`, fs.readFileSync(source));
+    }
+  }
+  return staged.get(file);
+}
+
+function stageUnlisted(file, body) {
+  staged.set(file, `${file}.md`);
+  write(staged.get(file), `---\nsearch: false\naside: false\n---\n# ${path.basename(file)}\n\n\`${file}\`\n\n${body}`);
+  return staged.get(file);
+}
+
+function stageDirectory(directory) {
+  const files = execFileSync('git', ['ls-files'], {cwd: path.join(root, directory), encoding: 'utf8'});
+  return stageUnlisted(directory, `Regente's sources have these files there:\n\n\`\`\`text\n${files}\`\`\`\n`);
+}
+
+function withSiteLinks(page, text) {
+  const directory = path.posix.dirname(page);
+  return text.replace(CODE_OR_LINK, (match, target, anchor = '') => {
+    if (match.startsWith('<!--')) return '';
+    if (!target || /^[a-z]+:/.test(target)) return match;
+    const there = stage(path.posix.join(directory, target).replace(/\/$/, ''));
+    return `](./${path.posix.relative(directory, there)}${anchor})`;
+  });
+}
+
+/** Returns the sections of docs/README.md, in the form of VitePress's sidebar. */
+function sidebar() {
+  const sections = fs.readFileSync(`${root}/docs/README.md`, 'utf8').split(/^## /m).slice(1);
+  return sections.map((section) => ({
+    text: section.split('\n')[0],
+    collapsed: !/^(Start|Library)/.test(section),
+    items: [...section.matchAll(/^- \[(.*?)\]\((.*?)\)/gm)].map(([, text, link]) => ({text, link: `/${stage(path.posix.join('docs', link))}`})),
+  }));
+}
+
+/** Unpacks the Javadoc of each published library, and returns their names. */
+function javadoc() {
+  const libraries = execFileSync('../published', {encoding: 'utf8'}).trim().split('\n');
+  return libraries.map((line) => {
+    const [name, files] = line.split(' ');
+    const directory = `${pages}/public/api/${name}`;
+    fs.mkdirSync(directory, {recursive: true});
+    execFileSync(process.env.JAVA_HOME ? `${process.env.JAVA_HOME}/bin/jar` : 'jar', ['xf', `${root}/${files}-javadoc.jar`], {cwd: directory});
+    return name;
+  });
+}
+
+stage('README.md');
+fs.cpSync('../archives/target/playground', `${pages}/public/playground`, {recursive: true});
+fs.cpSync('node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', `${pages}/public/mermaid.js`);
+fs.writeFileSync('target/navigation.json', JSON.stringify({sidebar: sidebar(), libraries: javadoc()}));
