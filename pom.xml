@@ -11,8 +11,7 @@
   <name>Regente</name>
   <description>Leader election, its simulator, and servers that embed it</description>
 
-  <!-- Where the project is published. It has no public address yet: put it here before the first release. -->
-  <url>https://regente.example</url>
+  <!-- release/bundle adds the address of the project, from release/owner.properties. -->
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -23,13 +22,8 @@
   <developers>
     <developer>
       <name>The Regente developers</name>
-      <url>https://regente.example</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://regente.example/regente.git</connection>
-    <url>https://regente.example</url>
-  </scm>
 
   <modules>
     <module>release/bom</module>

@@ -1,5 +1,5 @@
 <!--
-  Projects name Regente's libraries with the version that a release installed: 0.1.0-SNAPSHOT (0.1.0 and 0.2.0) or 0.3.0-SNAPSHOT. So that
+  Projects name Regente's libraries with a version that an earlier build installed, such as 0.1.0-SNAPSHOT (releases 0.1.0 and 0.2.0). So that
   they still build, and get this version, "mvn install" and the repository in an archive lead from those names to the present ones.
 -->
 <project>
@@ -37,6 +37,7 @@
     <sequential>
       <relocate from="@{from}" version="0.1.0-SNAPSHOT"/>
       <relocate from="@{from}" version="0.3.0-SNAPSHOT"/>
+      <!-- release/make adds the SNAPSHOT of each release here -->
     </sequential>
   </macrodef>
   <lead from="regente-bom"/>

@@ -12,6 +12,7 @@
 
   <artifactId>election-micrometer</artifactId>
   <name>Regente election metrics for Micrometer</name>
+  <description>The metrics of a leader election as Micrometer meters</description>
 
   <properties>
     <!-- The oldest and the newest that are supported. Compiled against the oldest: a newer one may have methods that it has not. -->

@@ -12,6 +12,7 @@
 
   <artifactId>election-picocli</artifactId>
   <name>Regente election options for picocli</name>
+  <description>Command-line options for the times and the security of a leader election</description>
 
   <dependencies>
     <dependency>

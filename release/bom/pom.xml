@@ -12,8 +12,7 @@
   <name>Regente versions</name>
   <description>Versions of the library and its add-ons that belong together</description>
 
-  <!-- Where the project is published. It has no public address yet: put it here before the first release. -->
-  <url>https://regente.example</url>
+  <!-- release/bundle adds the address of the project, from release/owner.properties. -->
   <licenses>
     <license>
       <name>Apache-2.0</name>
@@ -24,13 +23,8 @@
   <developers>
     <developer>
       <name>The Regente developers</name>
-      <url>https://regente.example</url>
     </developer>
   </developers>
-  <scm>
-    <connection>scm:git:https://regente.example/regente.git</connection>
-    <url>https://regente.example</url>
-  </scm>
 
   <dependencyManagement>
     <dependencies>

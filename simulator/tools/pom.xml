@@ -12,6 +12,7 @@
 
   <artifactId>simulator</artifactId>
   <name>Regente simulator</name>
+  <description>Deterministic simulation of leader election: scenarios, sweeps, search and replay</description>
 
   <dependencies>
     <dependency>
