@@ -29,6 +29,8 @@ import org.objectweb.asm.Type;
  * of the JDK and of the kernel contract. A finding is a hint and no proof, because the check reads code and not data.
  */
 public final class KernelLint {
+    static final String STATIC_STATE = "is static and can change: all nodes of a run share it, and so do runs";
+
     private static final int API = Opcodes.ASM9;
     private static final String CONTRACT = "dev/regente/election/kernel/";
 
@@ -166,11 +168,7 @@ public final class KernelLint {
             boolean isFinal = (access & Opcodes.ACC_FINAL) != 0;
             if (isStatic && (!isFinal || Forbidden.isMutable(descriptor)) && (access & Opcodes.ACC_SYNTHETIC) == 0) {
                 findings.add(new Finding(
-                        className(),
-                        name,
-                        0,
-                        "is static and can change: all nodes of a run share it, and so do runs",
-                        "make it a field of the kernel, saved by save()"));
+                        className(), name, 0, STATIC_STATE, "make it a field of the kernel, saved by save()"));
             }
             return null;
         }

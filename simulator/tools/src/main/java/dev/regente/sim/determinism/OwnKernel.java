@@ -1,10 +1,13 @@
 package dev.regente.sim.determinism;
 
+import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Checks kernels that users wrote and that a scenario names by class. */
 public final class OwnKernel {
@@ -37,6 +40,43 @@ public final class OwnKernel {
             return KernelLint.of(kernel).stream().map(Object::toString).toList();
         } catch (IllegalArgumentException e) {
             return List.of(); // the library for byte code does not know this newer Java
+        }
+    }
+
+    /**
+     * Refuses a kernel whose saved state is incomplete. A search would take different states for one, and prove nothing.
+     *
+     * @param fresh a new kernel of the same node, which this method changes
+     * @param when the moment, such as "after the timer ROUND of n2"
+     * @throws ScenarioException with the names of the fields
+     */
+    public static void requireSaved(Kernel<?> kernel, Kernel<?> fresh, Supplier<String> when) {
+        List<String> unsaved;
+        try {
+            unsaved = UnsavedFields.of(kernel, fresh);
+        } catch (RuntimeException e) {
+            throw new ScenarioException(
+                    kernel.getClass().getName() + " cannot restore the state that it saved " + when.get() + ": " + e);
+        }
+        if (!unsaved.isEmpty()) {
+            throw new ScenarioException(kernel.getClass().getName()
+                    + " does not save and restore all of its state, so it"
+                    + " cannot be explored: " + String.join(", ", unsaved) + " " + (unsaved.size() == 1 ? "is" : "are")
+                    + " lost " + when.get() + ". Add each field to fields(), or to saveMore() and restoreMore();"
+                    + " declare a field transient if it never affects what the kernel does");
+        }
+    }
+
+    /**
+     * Refuses a kernel that keeps state in a static field, which is part of no saved state.
+     *
+     * @throws ScenarioException with the name of the field
+     */
+    public static void requireNoStaticState(Class<?> kernel) {
+        for (String warning : warnings(kernel)) {
+            if (warning.contains(KernelLint.STATIC_STATE)) {
+                throw new ScenarioException(kernel.getName() + " cannot be explored: " + warning);
+            }
         }
     }
 }

@@ -222,4 +222,42 @@ class ExploreCommandTest extends CommandTest {
         assertThat(err.toString()).contains(message).doesNotContain("\tat ");
         assertThat(err.toString().strip().lines()).hasSize(1);
     }
+
+    private int exploreOwn(String kernel, String mistake) throws IOException {
+        Path scenario = Files.writeString(
+                folder.resolve("own.yaml"),
+                "{ until: 1s, cluster: { algorithm: 'class:edu.example." + kernel + "', nodes: 2, settings: { mistake: "
+                        + mistake + " } } }");
+        return sim("explore", scenario.toString(), "--failures", folder.toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "Forgets | 1 | heard is lost after Received",
+                "Forgets | 2 | heard is lost after Received",
+                "Forgets | 3 | cannot restore the state that it saved",
+                "Remembers | 0 | is static and can change"
+            })
+    void kernelThatDoesNotSaveAllItsStateIsRefused(String kernel, String mistake, String message) throws IOException {
+        assertThat(exploreOwn(kernel, mistake)).isEqualTo(2);
+        assertThat(err.toString()).contains(kernel, message);
+        assertThat(out.toString()).isEmpty();
+    }
+
+    @Test
+    void kernelThatSavesAllItsStateIsExplored() throws IOException {
+        assertThat(exploreOwn("Forgets", "0")).as("%s", err).isZero();
+        assertThat(out.toString()).contains("complete: all states");
+    }
+
+    @Test
+    void momentOfARunWithUnsavedStateIsRefused() throws IOException {
+        exploreOwn("Forgets", "1");
+        Path run = folder.resolve("own.run");
+        sim("run", folder.resolve("own.yaml").toString(), "--record", run.toString());
+        assertThat(sim("explore", "--explore-from", run + "@900ms")).isEqualTo(2);
+        assertThat(err.toString()).contains("heard is lost on n1 at this moment");
+    }
 }

@@ -18,6 +18,11 @@ public interface ExploredCluster {
     /** Creates a kernel for this node. */
     Kernel<?> kernel(NodeId node, boolean restarted);
 
+    /** Whether tests show that {@code save} and {@code restore} are complete. If not, each step checks them. */
+    default boolean isSaveTested() {
+        return true;
+    }
+
     /** The properties that must hold. */
     StateChecks checks();
 

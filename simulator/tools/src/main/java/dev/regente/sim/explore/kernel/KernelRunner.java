@@ -5,6 +5,7 @@ import dev.regente.election.kernel.InvariantBroken;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Restored;
+import dev.regente.sim.determinism.OwnKernel;
 import dev.regente.sim.explore.search.BrokenProperty;
 import dev.regente.sim.jvm.HandlerCall;
 import java.util.ArrayList;
@@ -105,6 +106,9 @@ final class KernelRunner {
         } finally {
             handling.end();
         }
+        if (violation == null && !cluster.isSaveTested()) {
+            OwnKernel.requireSaved(kernel, kernel(node, after), () -> "after " + event + " on " + node);
+        }
         return new Step(
                 action.kind(),
                 node,
@@ -162,11 +166,14 @@ final class KernelRunner {
         return 1_000L * node.number() + state.wipes() + (cluster.keepsDisk(node) ? 0 : state.life()) + 1;
     }
 
-    /** Returns a new kernel for a new process, else the node's shared kernel, which the caller must restore. */
+    /**
+     * Returns a kernel that the caller must restore, unless the process is new. It is shared by the states of its node,
+     * if its {@code restore} is known to replace all that it had.
+     */
     @SuppressWarnings("unchecked") // kernels receive only messages of kernels of the same class
     private Kernel<Object> kernel(NodeId node, NodeState state) {
         boolean restarted = state.life() > 1;
-        return state.kernel() == null
+        return state.kernel() == null || !cluster.isSaveTested()
                 ? (Kernel<Object>) cluster.kernel(node, restarted)
                 : kernels.computeIfAbsent(
                         List.of(node, restarted), key -> (Kernel<Object>) cluster.kernel(node, restarted));

@@ -8,6 +8,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Waiting;
 import dev.regente.sim.core.World;
+import dev.regente.sim.determinism.OwnKernel;
 import dev.regente.sim.explore.kernel.ClusterSnapshot;
 import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
@@ -34,17 +35,23 @@ final class RunMoment implements Checker {
 
     /**
      * Replays the run up to this moment and returns a snapshot.
-     *
-     * @param part the name of the kernels to explore
      */
-    static ClusterSnapshot of(RunFile file, long atNanos, String part, StateChecks checks) {
-        RunMoment moment = new RunMoment(checks);
+    static ClusterSnapshot of(RunFile file, long atNanos, ScenarioCluster cluster) {
+        RunMoment moment = new RunMoment(cluster.checks());
         Simulation simulation = new ScenarioRun(file.scenario()).prepare(Choices.replay(file.choices()));
         simulation.watch(moment);
         while (simulation.step(atNanos)) {
             // each call executes one event, until none is left up to this time
         }
-        return moment.snapshot(simulation, part);
+        for (NodeId node : simulation.nodes()) {
+            if (simulation.isUp(node) && !cluster.isSaveTested()) {
+                OwnKernel.requireSaved(
+                        simulation.kernel(node, cluster.part()),
+                        cluster.kernel(node, simulation.incarnation(node) > 1),
+                        () -> "on " + node + " at this moment");
+            }
+        }
+        return moment.snapshot(simulation, cluster.part());
     }
 
     @Override

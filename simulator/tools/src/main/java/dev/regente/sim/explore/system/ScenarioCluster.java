@@ -9,7 +9,9 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Program;
+import dev.regente.sim.determinism.OwnKernel;
 import dev.regente.sim.election.MemberOperator;
 import dev.regente.sim.explore.kernel.ExploredCluster;
 import dev.regente.sim.explore.kernel.NodeState;
@@ -44,6 +46,7 @@ final class ScenarioCluster implements ExploredCluster {
             throw new ScenarioException("system " + scenario.system() + " runs " + parts.size()
                     + " kernels on each node; explore takes systems of one");
         }
+        OwnKernel.in(scenario).ifPresent(OwnKernel::requireNoStaticState);
         this.part = parts.get(0).name();
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof RegisterKernel;
@@ -84,6 +87,11 @@ final class ScenarioCluster implements ExploredCluster {
         Program fresh = program();
         Kernel<?> first = fresh.parts(node).get(0).kernel();
         return restarted ? fresh.parts(node).get(0).kernel() : first;
+    }
+
+    @Override
+    public boolean isSaveTested() {
+        return !Algorithms.namesKernelClass(scenario.cluster());
     }
 
     @Override

@@ -71,7 +71,7 @@ public final class ScenarioModels {
             throw new ScenarioException("the nodes and the rules are those of the recorded run");
         }
         ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1);
-        ClusterSnapshot moment = RunMoment.of(file, atNanos, cluster.part(), cluster.checks());
+        ClusterSnapshot moment = RunMoment.of(file, atNanos, cluster);
         int reached = highestTerm(moment);
         if (!bounds.numbers().containsKey(Bound.TERMS)) {
             return model(file.scenario(), bounds.with(Bound.TERMS, reached + 1), moment);

@@ -1,0 +1,175 @@
+package dev.regente.sim.determinism;
+
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.ObjectOutputStream;
+import java.io.Serializable;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Finds the state that a kernel's {@code save} leaves out or its {@code restore} ignores: restores a new kernel from the
+ * saved state, and compares both field by field. Static and {@code transient} fields are not compared, nor are the host
+ * and the setting.
+ */
+public final class UnsavedFields {
+    /** The objects whose comparison is under way, so that a cycle of references ends. */
+    private final Set<Object> open = Collections.newSetFromMap(new IdentityHashMap<>());
+
+    private UnsavedFields() {}
+
+    /**
+     * Returns the names of the fields that differ, like {@code votes} or {@code round.granted}; empty if none does.
+     *
+     * @param fresh a new kernel of the same node, which this method changes
+     */
+    public static List<String> of(Kernel<?> kernel, Kernel<?> fresh) {
+        fresh.restore(kernel.save());
+        return new UnsavedFields().differences("", kernel, fresh);
+    }
+
+    private List<String> differences(String path, Object one, Object other) {
+        if (one == other || one instanceof Host || one instanceof Setting || open.contains(one)) {
+            return List.of();
+        }
+        if (one == null || other == null) {
+            return List.of(path);
+        }
+        open.add(one);
+        try {
+            if (!one.getClass().equals(other.getClass()) || !isOwn(one.getClass()) || one instanceof Enum) {
+                return isSameContent(one, other) ? List.of() : List.of(path);
+            }
+            List<String> found = new ArrayList<>();
+            for (Field field : fields(one.getClass())) {
+                String name = path.isEmpty() ? field.getName() : path + "." + field.getName();
+                found.addAll(differences(name, field.get(one), field.get(other)));
+            }
+            // an own class may extend a collection of the JDK
+            boolean isCollection = one instanceof Collection || one instanceof Map;
+            return found.isEmpty() && isCollection && !isSameContent(one, other) ? List.of(path) : found;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException("cannot read a field of " + one.getClass(), e);
+        } finally {
+            open.remove(one);
+        }
+    }
+
+    /** Whether the fields of a class can be read; those of the JDK cannot. */
+    private static boolean isOwn(Class<?> type) {
+        return !type.isArray() && type.getModule().isOpen(type.getPackageName(), UnsavedFields.class.getModule());
+    }
+
+    private static List<Field> fields(Class<?> type) {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> each = type; isOwn(each) && each != Object.class; each = each.getSuperclass()) {
+            for (Field field : each.getDeclaredFields()) {
+                if ((field.getModifiers() & (Modifier.STATIC | Modifier.TRANSIENT)) == 0) {
+                    field.setAccessible(true);
+                    fields.add(field);
+                }
+            }
+        }
+        return fields;
+    }
+
+    private boolean isSame(Object one, Object other) {
+        return differences("", one, other).isEmpty();
+    }
+
+    private boolean isSameContent(Object one, Object other) {
+        List<?> items = items(one);
+        List<?> otherItems = items(other);
+        if (items != null && otherItems != null) {
+            return items.size() == otherItems.size()
+                    && (hasOrder(one) ? isSameInOrder(items, otherItems) : isSameInAnyOrder(items, otherItems));
+        }
+        if (one.equals(other)) {
+            return true;
+        }
+        if (!one.getClass().equals(other.getClass())
+                || one instanceof OptionalInt
+                || one instanceof OptionalLong
+                || one instanceof OptionalDouble) {
+            return false;
+        }
+        // AtomicLong and Random have no equals; the bytes of a StringBuilder include its spare capacity
+        return one instanceof CharSequence
+                ? one.toString().equals(other.toString())
+                : Arrays.equals(serialized(one), serialized(other));
+    }
+
+    /** Returns what a container holds; null for other objects. */
+    private static List<?> items(Object container) {
+        if (container instanceof Collection<?> collection) {
+            return new ArrayList<>(collection);
+        } else if (container instanceof Map<?, ?> map) {
+            return new ArrayList<>(map.entrySet());
+        } else if (container instanceof Map.Entry<?, ?> entry) {
+            return Arrays.asList(entry.getKey(), entry.getValue());
+        } else if (container instanceof Optional<?> optional) {
+            return optional.stream().toList();
+        } else if (container.getClass().isArray()) {
+            return IntStream.range(0, Array.getLength(container))
+                    .mapToObj(i -> Array.get(container, i))
+                    .toList();
+        }
+        return null;
+    }
+
+    private static boolean hasOrder(Object container) {
+        return container instanceof LinkedHashSet
+                || container instanceof LinkedHashMap
+                || !(container instanceof Set || container instanceof Map || container instanceof PriorityQueue);
+    }
+
+    private boolean isSameInOrder(List<?> items, List<?> others) {
+        return IntStream.range(0, items.size()).allMatch(i -> isSame(items.get(i), others.get(i)));
+    }
+
+    private boolean isSameInAnyOrder(List<?> items, List<?> others) {
+        List<?> left = new ArrayList<>(others);
+        for (Object item : items) {
+            int at = 0;
+            while (at < left.size() && !isSame(item, left.get(at))) {
+                at++;
+            }
+            if (at == left.size()) {
+                return false;
+            }
+            left.remove(at);
+        }
+        return true;
+    }
+
+    /** Returns no bytes for an object of the JDK that does not show its content, such as a comparator. */
+    private static byte[] serialized(Object object) {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+            out.writeObject(object instanceof Serializable ? object : null);
+        } catch (IOException e) {
+            return new byte[0];
+        }
+        return bytes.toByteArray();
+    }
+}
