@@ -14,6 +14,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -25,8 +28,12 @@ import picocli.CommandLine.Parameters;
                         + " percentiles; as CSV unless told otherwise.",
         mixinStandardHelpOptions = true)
 final class SummaryCommand extends SimSubcommand {
-    @Parameters(index = "0", paramLabel = "FILE", description = "The .jsonl file of a sweep.")
-    private Path file;
+    @Parameters(
+            index = "0..*",
+            arity = "1..*",
+            paramLabel = "FILE",
+            description = "The .jsonl file of one sweep, or its folder.")
+    private List<Path> inputs;
 
     @Option(names = "--metric", paramLabel = "NAME", description = "Only this metric; may be repeated.")
     private List<String> metrics = new ArrayList<>();
@@ -67,9 +74,7 @@ final class SummaryCommand extends SimSubcommand {
 
     @Override
     int run() throws IOException {
-        if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException("there is no file " + file);
-        }
+        Path file = onlySweep();
         if (svg != null && ((axis == null) != distribution || metrics.size() != 1)) {
             throw new IllegalArgumentException("--svg needs one --metric, and an axis, --x, or --cdf");
         }
@@ -127,5 +132,29 @@ final class SummaryCommand extends SimSubcommand {
                             .svg());
         }
         return HELD;
+    }
+
+    private Path onlySweep() throws IOException {
+        TreeSet<Path> files = new TreeSet<>();
+        for (Path input : inputs) {
+            if (Files.isDirectory(input)) {
+                try (Stream<Path> all = Files.list(input)) {
+                    all.filter(each -> each.toString().endsWith(".jsonl")).forEach(files::add);
+                }
+            } else if (Files.isRegularFile(input)) {
+                files.add(input);
+            } else {
+                throw new IllegalArgumentException("there is no file " + input);
+            }
+        }
+        if (files.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there is no .jsonl file in " + inputs.get(0) + "; sim merge makes one of shards");
+        }
+        if (files.size() > 1) {
+            throw new IllegalArgumentException("there are " + files.size() + " sweeps: "
+                    + files.stream().map(Path::toString).collect(Collectors.joining(", ")) + "; name one of them");
+        }
+        return files.first();
     }
 }

@@ -3,8 +3,10 @@ package dev.regente.sim.cli;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.scenario.PlainText;
+import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.Sweep;
+import dev.regente.sim.scenario.YamlTree;
 import dev.regente.sim.sweep.Merge;
 import dev.regente.sim.sweep.Shard;
 import dev.regente.sim.sweep.SweepPlan;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "sweep",
         description =
                 "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. Stopped or"
-                        + " killed, it goes on where it was when started again. Exit status 0 if all held, 1 if not, 2 if the"
+                        + " killed, it goes on where it was when started again; with more seeds it runs only the new ones. Exit status 0 if all held, 1 if not, 2 if the"
                         + " input is wrong.",
         mixinStandardHelpOptions = true)
 final class SweepCommand extends SimSubcommand {
@@ -78,8 +80,7 @@ final class SweepCommand extends SimSubcommand {
             throw new IllegalArgumentException("--jobs is from 1 to 1024, not " + atATime);
         }
         ScenarioSource source = ScenarioSource.find(scenarioName);
-        List<ScenarioSetting> forAll =
-                settings.stream().map(ScenarioSetting::parse).toList();
+        List<ScenarioSetting> forAll = settingsForAll(source);
         SweepPlan plan = new SweepPlan(source, forAll, grid(source, forAll));
         source.files().notes().forEach(err()::println);
         warn(plan.warnings());
@@ -98,8 +99,33 @@ final class SweepCommand extends SimSubcommand {
             });
         }
         double seconds = (System.nanoTime() - begun) / 1e9;
-        out().printf(Locale.ROOT, "%d runs in %.1f s%n", end.done() - end.before(), seconds);
+        out().printf(
+                        Locale.ROOT,
+                        "%d runs in %.1f s%s%n",
+                        end.done() - end.before(),
+                        seconds,
+                        end.before() == 0 ? "" : "; " + end.before() + " were in " + out + " already");
         return finish(plan, part, file, end);
+    }
+
+    /** Returns the settings of {@code --set}, and one that removes an invalid grid if {@code --vary} replaces it. */
+    private List<ScenarioSetting> settingsForAll(ScenarioSource source) {
+        List<ScenarioSetting> all = new ArrayList<>();
+        settings.forEach(each -> all.add(ScenarioSetting.parse(each)));
+        try {
+            source.scenario(all); // a valid grid stays: it is part of the digest, which names the files
+        } catch (ScenarioException e) {
+            YamlTree own = YamlTree.parse(source.name(), source.text()).get("sweep");
+            if (axes.isEmpty() || own == null) {
+                throw e;
+            }
+            all.add(
+                    0,
+                    new ScenarioSetting(
+                            "sweep",
+                            own.has("seeds") ? "{ seeds: " + own.get("seeds").text() + " }" : "{}"));
+        }
+        return all;
     }
 
     private int finish(SweepPlan plan, Shard part, Path file, SweepRunner.Progress end) throws IOException {

@@ -47,6 +47,7 @@ final class ShardFile implements AutoCloseable {
      *     next two
      * @param environment the versions of the program, of Java and of the system that began the file
      * @param scenario the scenario with its settings and its grid
+     * @param grid a digest of all but the seeds; null in files of releases before 0.4.0
      */
     record Head(
             String format,
@@ -57,7 +58,8 @@ final class ShardFile implements AutoCloseable {
             int shards,
             String program,
             String environment,
-            String scenario) {
+            String scenario,
+            String grid) {
         static Head of(SweepPlan plan, Shard shard) {
             String version = Objects.requireNonNullElse(RunFile.thisProgram(), "of unknown version");
             String environment = "Regente " + version + ", Java " + RunFile.thisJava() + ", "
@@ -72,7 +74,8 @@ final class ShardFile implements AutoCloseable {
                     shard.of(),
                     plan.program(),
                     environment,
-                    plan.text());
+                    plan.text(),
+                    plan.gridDigest());
         }
 
         /** Whether this is the head of the same shard, perhaps of another build of the program. */
@@ -141,7 +144,7 @@ final class ShardFile implements AutoCloseable {
         }
     }
 
-    /** The runs that have a row, by their index in the shard; do not modify. */
+    /** The runs that have a row, by their index in the shard; {@link #append} does not add to it. */
     BitSet done() {
         return done;
     }
@@ -173,6 +176,16 @@ final class ShardFile implements AutoCloseable {
     static Content read(Path file) throws IOException {
         try (InputStream in = Files.newInputStream(file)) {
             return read(file, in);
+        }
+    }
+
+    /** Reads only the head of a file; null if it has none that this version reads. */
+    static Head headOf(Path file) {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            String line = line(in, file);
+            return head(file, line.substring(0, Math.max(0, line.lastIndexOf('\t'))));
+        } catch (IOException | IllegalArgumentException e) {
+            return null;
         }
     }
 

@@ -37,6 +37,7 @@ public final class SweepPlan {
     private final Scenario base;
     private final int runs;
     private final String digest;
+    private final String gridDigest;
     private final String program;
     private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -67,6 +68,7 @@ public final class SweepPlan {
             source.files().texts().forEach((file, text) -> own.put("file " + file, digestOf(text)));
         }
         this.digest = digestOf(base.digest() + this.sweep + (own.isEmpty() ? "" : own));
+        this.gridDigest = digestOf(base.with(Sweep.NONE).digest() + this.sweep.axes() + own);
         this.program = ProgramCode.checksum(scenario(0));
     }
 
@@ -147,6 +149,23 @@ public final class SweepPlan {
     /** A digest of the scenario, the settings and the grid, which identifies the sweep. */
     public String digest() {
         return digest;
+    }
+
+    /** A digest of all but the seeds: sweeps that share it have the same scenario at each point. */
+    String gridDigest() {
+        return gridDigest;
+    }
+
+    /** The number of points of the grid. */
+    int points() {
+        return (int) sweep.points();
+    }
+
+    /** Returns the number of the run with this seed at this point; -1 if the sweep has no such seed. */
+    int run(int point, long seed) {
+        return seed < sweep.firstSeed() || seed > sweep.lastSeed()
+                ? -1
+                : (int) (point * sweep.seeds() + (seed - sweep.firstSeed()));
     }
 
     /** A checksum of the code that computes the runs. */

@@ -25,7 +25,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
     /**
      * The progress of a shard.
      *
-     * @param before the number of runs that were done when this process started
+     * @param before the number of runs that were done when this process started, also in a sweep with other seeds
      * @param done the number of runs that are done, including {@code before}
      * @param failed the number of runs of this process that failed
      */
@@ -40,6 +40,7 @@ public record SweepRunner(SweepPlan plan, Shard shard, Path file, Path failures,
     public Progress run(Consumer<Progress> listener) throws IOException {
         try (ShardFile rows = ShardFile.open(file, plan, shard);
                 Workers workers = new Workers(jobs)) {
+            EarlierRuns.copy(plan, shard, file, rows);
             Work work = new Work(rows, listener);
             workers.all(jobs, worker -> {
                 work.run();

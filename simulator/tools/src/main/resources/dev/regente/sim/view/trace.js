@@ -18,6 +18,8 @@ class RunTrace {
     for (const line of lines) {
       let object;
       try { object = JSON.parse(line); } catch { continue; } // an incomplete last line
+      // a number of JavaScript has 53 bits, and a seed 64
+      if (object.format !== undefined && Math.abs(object.seed) > Number.MAX_SAFE_INTEGER) object.seed = /[{,]\s*"seed"\s*:\s*"?([^,}"\s]+)/.exec(line)[1];
       if (object.format !== undefined) this.head = this.head || object;
       else if (object.violation !== undefined) this.violations.push(object);
       else if (object.end !== undefined) this.end = object;

@@ -6,6 +6,7 @@ import dev.regente.sim.sweep.SweepRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -194,5 +195,79 @@ class SweepCommandTest extends CommandTest {
                     .orElseThrow();
             return Files.readString(rows);
         }
+    }
+
+    private List<String> rowsOf(Path folder, int runs) throws IOException {
+        try (var files = Files.list(folder)) {
+            for (Path file :
+                    files.filter(each -> each.toString().endsWith(".jsonl")).toList()) {
+                if (Files.readAllLines(file).size() == runs) {
+                    return Files.readAllLines(file);
+                }
+            }
+        }
+        throw new AssertionError("no sweep of " + runs + " runs in " + folder);
+    }
+
+    private String sweep(Path folder, String seeds, String... more) throws IOException {
+        Path file = Files.writeString(
+                directory.resolve("grid.yaml"),
+                "{ system: heartbeats, until: 300ms, sweep: { nodes: [2, 3], seeds: " + seeds + " } }");
+        List<String> words = new ArrayList<>(List.of("sweep", file.toString(), "--quiet", "--out=" + folder));
+        words.addAll(List.of(more));
+        out.getBuffer().setLength(0);
+        assertThat(sim(words.toArray(String[]::new))).as("%s", err).isZero();
+        return out.toString();
+    }
+
+    @Test
+    void moreSeedsRunOnlyTheNewOnesAndGiveTheSameRows() throws IOException {
+        Path grown = directory.resolve("grown");
+        Path atOnce = directory.resolve("at-once");
+        assertThat(sweep(grown, "2..4")).startsWith("6 runs in");
+        assertThat(sweep(grown, "2..4", "--seeds=1..5")).startsWith("4 runs in").contains("6 were in");
+        assertThat(sweep(grown, "0..6")).startsWith("4 runs in");
+        assertThat(sweep(atOnce, "0..6")).startsWith("14 runs in");
+        assertThat(rowsOf(grown, 14)).isEqualTo(rowsOf(atOnce, 14));
+        assertThat(sweep(grown, "0..7", "--shard=1/2")).startsWith("2 runs in");
+        assertThat(sweep(grown, "0..6", "--set=network.loss=1%"))
+                .as("another scenario")
+                .startsWith("14 runs in");
+        assertThat(sweep(grown, "0..6", "--vary=nodes=3,2")).as("another grid").startsWith("14 runs in");
+    }
+
+    @Test
+    void summaryNamesTheSweepsOfAFolderIfThereAreSeveral() throws IOException {
+        Path folder = directory.resolve("results");
+        sweep(folder, "0..1");
+        assertThat(sim("summary", folder.toString())).isZero();
+        sweep(folder, "0..2");
+        try (var files = Files.list(folder)) {
+            List<String> both = files.map(Path::toString)
+                    .filter(name -> name.endsWith(".jsonl"))
+                    .toList();
+            assertThat(sim("summary", both.get(0), both.get(1))).isEqualTo(2);
+            assertThat(sim("summary", folder.toString())).isEqualTo(2);
+            assertThat(err.toString().lines()).hasSize(2).allSatisfy(line -> assertThat(line)
+                    .contains("there are 2 sweeps", both.get(0), both.get(1)));
+        }
+    }
+
+    @Test
+    void gridThatVaryReplacesNeedNotBeValid() throws IOException {
+        Path file = Files.writeString(directory.resolve("torus.yaml"), """
+                until: 1s
+                cluster: { algorithm: echo-extinction, safety: classic, nodes: 9, heartbeat: off }
+                network: { topology: torus }
+                sweep: { cluster.nodes: [4, 9], seeds: 0..1 }
+                """);
+        String to = "--out=" + directory;
+        assertThat(sim("sweep", file.toString(), "--vary=cluster.nodes=9,16", to))
+                .as("%s", err)
+                .isZero();
+        assertThat(out.toString()).contains("4 runs, 0 failed");
+        assertThat(sim("sweep", file.toString(), "--vary=cluster.nodes=4,9", to))
+                .isEqualTo(2);
+        assertThat(sim("sweep", file.toString(), "--seeds=0..2", to)).isEqualTo(2);
     }
 }

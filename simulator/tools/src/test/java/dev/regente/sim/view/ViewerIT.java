@@ -92,6 +92,14 @@ class ViewerIT {
     }
 
     @Test
+    void seedIsShownWithAllItsDigits() throws IOException {
+        open(Files.writeString(folder.resolve("seed.yaml"), "{ seed: 9007199254740993, until: 1s }")
+                .toString());
+        assertThat(browser.ask("document.body.innerText.includes('seed 9007199254740993')"))
+                .isEqualTo(true);
+    }
+
+    @Test
     void hundredThousandEventsAreShownCorrectlyAndScrollSmoothly() throws IOException {
         Path scenario = Files.writeString(folder.resolve("large.yaml"), LARGE);
         List<JsonNode> events = events(open(scenario.toString()));

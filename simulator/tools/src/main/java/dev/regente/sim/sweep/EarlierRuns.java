@@ -1,0 +1,61 @@
+package dev.regente.sim.sweep;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reuses the runs of sweeps in the same directory that differ only in their seeds, and are of the same build. */
+final class EarlierRuns {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private EarlierRuns() {}
+
+    /** Appends to a shard the rows that it lacks and such a sweep has, under their new numbers. */
+    static void copy(SweepPlan plan, Shard shard, Path file, ShardFile rows) throws IOException {
+        List<Path> others;
+        try (Stream<Path> files = Files.list(file.toAbsolutePath().getParent())) {
+            // to open its own file a second time would release the lock of this process
+            others = files.filter(each -> each.toString().endsWith(".shard") && !each.endsWith(file.getFileName()))
+                    .sorted()
+                    .toList();
+        }
+        for (Path other : others) {
+            ShardFile.Head head = ShardFile.headOf(other);
+            if (head != null
+                    && plan.gridDigest().equals(head.grid())
+                    && plan.program().equals(head.program())
+                    && !plan.digest().equals(head.digest())) {
+                copy(other, head.runs() / plan.points(), plan, shard, rows);
+            }
+        }
+    }
+
+    private static void copy(Path other, int seeds, SweepPlan plan, Shard shard, ShardFile rows) throws IOException {
+        List<ShardFile.Row> earlier;
+        try {
+            earlier = ShardFile.read(other).rows();
+        } catch (IllegalArgumentException e) {
+            return; // a damaged file: its runs are computed again
+        }
+        try (RandomAccessFile in = new RandomAccessFile(other.toFile(), "r")) {
+            for (ShardFile.Row row : earlier) {
+                byte[] bytes = new byte[row.length()];
+                in.seek(row.offset());
+                in.readFully(bytes);
+                String json = new String(bytes, StandardCharsets.UTF_8);
+                int run = plan.run(
+                        row.run() / seeds, JSON.readTree(json).get("seed").asLong());
+                int place = run < 0 ? -1 : shard.place(run);
+                if (place >= 0 && !rows.done().get(place)) {
+                    rows.append("{\"i\":" + run + json.substring(json.indexOf(',')));
+                    rows.done().set(place);
+                }
+            }
+        }
+    }
+}
