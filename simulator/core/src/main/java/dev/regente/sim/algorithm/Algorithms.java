@@ -146,6 +146,9 @@ public final class Algorithms {
     /** The prefix that selects a kernel by its class: {@code class:edu.example.MyKernel}. */
     static final String CLASS_PREFIX = "class:";
 
+    /** The prefix that selects a kernel in a child process, whose program the command line names: {@code process:bully}. */
+    static final String PROCESS_PREFIX = "process:";
+
     private Algorithms() {}
 
     /** An algorithm in which any node can send to any other, or to its neighbours. */
@@ -179,16 +182,26 @@ public final class Algorithms {
                 kernel);
     }
 
-    private static SimulatedAlgorithm ofClass(String algorithm) {
+    private static SimulatedAlgorithm ownKernel(String algorithm) {
         // not findFirst(), which the browser's ServiceLoader lacks
         Iterator<KernelClasses> providers = ServiceLoader.load(
                         KernelClasses.class, KernelClasses.class.getClassLoader())
                 .iterator();
         if (!providers.hasNext()) {
-            throw new ScenarioException("classes of your own cannot be run here (cluster.algorithm)");
+            throw new ScenarioException((algorithm.startsWith(PROCESS_PREFIX) ? "programs" : "classes")
+                    + " of your own cannot be run here (cluster.algorithm)");
         }
-        Function<Setting, Kernel<?>> kernels =
-                providers.next().find(algorithm.substring(CLASS_PREFIX.length()).strip());
+        String name = algorithm.substring(algorithm.indexOf(':') + 1).strip();
+        if (algorithm.startsWith(PROCESS_PREFIX)) {
+            return new PaperAlgorithm(
+                    algorithm,
+                    "a program of your own",
+                    Map.of(),
+                    false,
+                    true,
+                    providers.next().findProgram(name));
+        }
+        Function<Setting, Kernel<?>> kernels = providers.next().find(name);
         return new PaperAlgorithm(algorithm, "a class of your own", Map.of(), false, true, kernels);
     }
 
@@ -206,16 +219,29 @@ public final class Algorithms {
         return cluster.algorithm().startsWith(CLASS_PREFIX);
     }
 
+    /** Returns the name after {@code process:}; empty if the cluster runs no kernel in a child process. */
+    public static Optional<String> processName(Scenario.Cluster cluster) {
+        String algorithm = cluster.algorithm();
+        return algorithm.startsWith(PROCESS_PREFIX)
+                ? Optional.of(algorithm.substring(PROCESS_PREFIX.length()).strip())
+                : Optional.empty();
+    }
+
+    /** Whether the cluster runs a user's kernel: a class, or a program. */
+    public static boolean namesOwnKernel(Scenario.Cluster cluster) {
+        return namesKernelClass(cluster) || processName(cluster).isPresent();
+    }
+
     /**
-     * Returns the algorithm that a cluster names, or the kernel class that it names. Without a failure detector, {@code
+     * Returns the algorithm that a cluster names, or the user's kernel that it names. Without a failure detector, {@code
      * bully} and {@code ring} are the textbook's Bully and list ring. Empty if the election library runs the algorithm.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */
     public static Optional<SimulatedAlgorithm> find(Scenario.Cluster cluster) {
         String name = cluster.algorithm();
-        if (namesKernelClass(cluster)) {
-            return Optional.of(ofClass(name));
+        if (namesOwnKernel(cluster)) {
+            return Optional.of(ownKernel(name));
         }
         if (cluster.heartbeatNanos() == 0 && name.equals("bully")) {
             return Optional.of(BULLY);

@@ -4,7 +4,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.function.Function;
 
-/** Finds kernels by class name. A service that is not available in a browser. */
+/** Finds the kernels of users, by the name of a class or a program. A service that is not available in a browser. */
 public interface KernelClasses {
 
     /**
@@ -14,4 +14,11 @@ public interface KernelClasses {
      *     says what to do
      */
     Function<Setting, Kernel<?>> find(String className);
+
+    /**
+     * Returns a factory of kernels that run in the program with this name.
+     *
+     * @throws dev.regente.sim.scenario.ScenarioException if the user has named no such program, or it does not start
+     */
+    Function<Setting, Kernel<?>> findProgram(String name);
 }

@@ -43,7 +43,9 @@ public record PaperAlgorithm(
     /** Bully and your own kernels learn by {@code LinkDown} and {@code LinkUp} which nodes are down. */
     @Override
     public boolean takesDetector() {
-        return name.equals("bully") || name.startsWith(Algorithms.CLASS_PREFIX);
+        return name.equals("bully")
+                || name.startsWith(Algorithms.CLASS_PREFIX)
+                || name.startsWith(Algorithms.PROCESS_PREFIX);
     }
 
     @Override

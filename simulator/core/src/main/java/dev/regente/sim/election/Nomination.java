@@ -77,7 +77,7 @@ public enum Nomination {
                     .toList();
             throw new ScenarioException(
                     "there is no algorithm \"" + algorithm + "\" (cluster.algorithm)" + SimilarWord.hint(algorithm, all)
-                            + " (known: " + String.join(", ", all) + ", class:fully.qualified.Kernel)");
+                            + " (known: " + String.join(", ", all) + ", class:fully.qualified.Kernel, process:NAME)");
         }
         return values()[found];
     }

@@ -5,6 +5,7 @@ import dev.regente.sim.core.Latency;
 import dev.regente.sim.determinism.OwnKernel;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.jvm.HandlerWatch;
+import dev.regente.sim.process.NamedPrograms;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.replay.Shrinker;
@@ -20,6 +21,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -27,6 +29,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The base class of the commands of {@code sim}. */
@@ -46,6 +49,12 @@ abstract class SimSubcommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    @Option(
+            names = {"-k", "--kernel"},
+            paramLabel = "PROGRAM",
+            description = "The program of a scenario's process:NAME: NAME.py, or \"NAME=COMMAND\"; may be repeated.")
+    private List<String> kernels = new ArrayList<>();
+
     /** Runs the command and returns the exit status. */
     abstract int run() throws IOException;
 
@@ -54,9 +63,10 @@ abstract class SimSubcommand implements Callable<Integer> {
      * #FAILED}.
      */
     @Override
+    @SuppressWarnings("try") // scenarios find the programs while they are open
     public final Integer call() {
         EarlyExitHook watch = new EarlyExitHook(err());
-        try {
+        try (NamedPrograms programs = NamedPrograms.open(kernels)) {
             return HandlerWatch.call(this::run);
         } catch (ScenarioException | IllegalArgumentException e) {
             err().println(PlainText.lines(String.valueOf(e.getMessage())));
@@ -137,7 +147,7 @@ abstract class SimSubcommand implements Callable<Integer> {
     /** Returns a command to copy from the screen, with the user's class path if {@code ownKernel}. */
     static String launcherCommand(boolean ownKernel, String name, Path file) {
         String classes = ownKernel ? Objects.requireNonNullElse(System.getenv("REGENTE_CLASSPATH"), "") : "";
-        return LauncherCommand.of(absolute(classes), "sim", name, file.toString());
+        return LauncherCommand.of(absolute(classes), NamedPrograms.withOptions("sim", name, file.toString()));
     }
 
     /** Makes the paths of a class path absolute. */

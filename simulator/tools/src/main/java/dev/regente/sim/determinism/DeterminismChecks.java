@@ -1,6 +1,7 @@
 package dev.regente.sim.determinism;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -76,6 +77,9 @@ public final class DeterminismChecks {
 
     /** Checks the byte code of all kernels that run at the start. */
     public Result lint() {
+        if (Algorithms.processName(scenario.cluster()).isPresent()) {
+            return new Result("kernels' byte code (a program has none)", List.of());
+        }
         Set<Class<?>> kernels = new LinkedHashSet<>();
         Program program = program();
         for (NodeId node : scenario.cluster().ids()) {

@@ -3,6 +3,7 @@ package dev.regente.sim.determinism;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.TwinRun;
+import dev.regente.sim.process.NamedPrograms;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
@@ -14,6 +15,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -49,8 +51,15 @@ public final class HostileTwin {
         }
     }
 
-    /** The main method of the other JVM: reads a scenario from standard input and prints each event. */
+    /** The main method of the other JVM: reads a scenario from standard input and prints each event. The arguments are the values of {@code --kernel}. */
+    @SuppressWarnings("try") // the scenario finds the programs while they are open
     public static void main(String[] args) throws IOException {
+        try (NamedPrograms programs = NamedPrograms.open(List.of(args))) {
+            printEvents();
+        }
+    }
+
+    private static void printEvents() throws IOException {
         String yaml = new String(System.in.readAllBytes(), StandardCharsets.UTF_8);
         Scenario scenario = ScenarioYaml.read("scenario", yaml);
         Simulation simulation = begin(scenario);
@@ -125,7 +134,7 @@ public final class HostileTwin {
     }
 
     private List<String> command() {
-        return List.of(
+        List<String> command = new ArrayList<>(List.of(
                 javaHome.resolve("bin").resolve("java").toString(),
                 "-XX:+IgnoreUnrecognizedVMOptions",
                 "-XX:+UnlockExperimentalVMOptions",
@@ -141,6 +150,8 @@ public final class HostileTwin {
                 "-Duser.timezone=Pacific/Chatham",
                 "-cp",
                 System.getProperty("java.class.path"),
-                HostileTwin.class.getName());
+                HostileTwin.class.getName()));
+        command.addAll(NamedPrograms.options());
+        return command;
     }
 }

@@ -167,8 +167,9 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         }
         if (!cluster.settings().isEmpty()
                 && !cluster.algorithm().equals("raft-like")
-                && !Algorithms.namesKernelClass(cluster)) {
-            warnings.add(name + " ignores settings; only raft-like and kernels of your own (class:...) know them");
+                && !Algorithms.namesOwnKernel(cluster)) {
+            warnings.add(name
+                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) know them");
         }
         return warnings;
     }

@@ -3,13 +3,14 @@ package dev.regente.sim.jvm;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.KernelClasses;
 import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.process.NamedPrograms;
 import dev.regente.sim.scenario.ScenarioException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Modifier;
 import java.util.function.Function;
 
-/** Finds kernels on the class path. */
+/** Finds kernels on the class path, and in the programs that the command line names. */
 public final class ClassPathKernels implements KernelClasses {
 
     @Override
@@ -46,6 +47,11 @@ public final class ClassPathKernels implements KernelClasses {
             throw new ScenarioException("class " + name + " is not public");
         }
         return setting -> create(constructor, setting);
+    }
+
+    @Override
+    public Function<Setting, Kernel<?>> findProgram(String name) {
+        return NamedPrograms.find(name)::kernel;
     }
 
     private static ClassLoader loader() {

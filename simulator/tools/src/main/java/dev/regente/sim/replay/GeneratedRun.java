@@ -1,6 +1,7 @@
 package dev.regente.sim.replay;
 
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.process.NamedPrograms;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.PlainText;
@@ -50,7 +51,9 @@ public final class GeneratedRun {
 
     /** Returns the command that replays this run. */
     public static String replayCommand(Path file) {
-        return LauncherCommand.of("", "sim", "replay", file.toAbsolutePath().toString());
+        return LauncherCommand.of(
+                "",
+                NamedPrograms.withOptions("sim", "replay", file.toAbsolutePath().toString()));
     }
 
     /** Returns a file name with the violated property; different runs have different names. */

@@ -198,7 +198,7 @@ public final class Shrinker {
      */
     private void startWithLeader() {
         Scenario scenario = best.scenario();
-        if (Algorithms.namesKernelClass(scenario.cluster())
+        if (Algorithms.namesOwnKernel(scenario.cluster())
                 || !system.open(scenario).beginsAgreed()) {
             return;
         }

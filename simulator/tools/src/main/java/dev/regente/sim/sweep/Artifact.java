@@ -85,7 +85,9 @@ public final class Artifact {
     private static String readme(Merge merge) {
         String own = merge.scenario().contains("class:")
                 ? "The scenario names a kernel by its class. Set `REGENTE_CLASSPATH` to the directory or jar that has it.\n"
-                : "";
+                : merge.scenario().contains("process:")
+                        ? "The scenario names a kernel in a process. Add `--kernel` with its program to the commands.\n"
+                        : "";
         return """
                 # %s
 

@@ -31,7 +31,7 @@ final class ProgramCode {
         ScenarioRun run = new ScenarioRun(scenario);
         TreeSet<Path> places = new TreeSet<>(List.of(place(Kernel.class), place(Simulation.class)));
         places.add(place(run.system().getClass()));
-        if (!Algorithms.namesKernelClass(scenario.cluster())) {
+        if (!Algorithms.namesOwnKernel(scenario.cluster())) {
             for (Program.Part<?> part :
                     run.open().program().parts(scenario.cluster().ids().get(0))) {
                 places.add(place(part.kernel().getClass()));

@@ -4,6 +4,7 @@ import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.determinism.KernelLint;
 import dev.regente.sim.determinism.OwnKernel;
 import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.process.NamedPrograms;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioFormat;
@@ -102,6 +103,10 @@ public final class SweepPlan {
                     kernels.put(algorithm, kernel.map(KernelLint::digest).orElse("none"));
                     kernel.ifPresent(type -> warnings.addAll(OwnKernel.warnings(type)));
                 }
+                Algorithms.processName(scenario.cluster())
+                        .ifPresent(name -> kernels.put(
+                                algorithm,
+                                NamedPrograms.find(name).launch().digest().substring(0, DIGITS)));
             } catch (ScenarioException e) {
                 throw new ScenarioException("the sweep's point " + values(point) + ": " + e.getMessage());
             }

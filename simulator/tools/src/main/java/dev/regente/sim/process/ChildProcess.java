@@ -1,0 +1,77 @@
+package dev.regente.sim.process;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.concurrent.TimeUnit;
+
+/** A process that reads and writes lines. Used by one thread at a time, except for {@link #close}. */
+final class ChildProcess implements AutoCloseable {
+    private static final int MAX_LINE = 4 << 20;
+    private static final int EXIT_SECONDS = 10;
+
+    private final Process process;
+    private final byte[] buffer = new byte[8192];
+    private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+    private int position;
+    private int limit;
+
+    ChildProcess(Process process) {
+        this.process = process;
+    }
+
+    void write(byte[] bytes) throws IOException {
+        try {
+            OutputStream out = process.getOutputStream();
+            out.write(bytes);
+            out.flush();
+        } catch (IOException e) {
+            throw ended();
+        }
+    }
+
+    /** Waits for a line, and returns it without its end. */
+    byte[] readLine() throws IOException {
+        line.reset();
+        while (true) {
+            int end = position;
+            while (end < limit && buffer[end] != '\n') {
+                end++;
+            }
+            line.write(buffer, position, end - position);
+            if (line.size() > MAX_LINE) {
+                throw new IOException("wrote a line of more than " + (MAX_LINE >> 20) + " MiB");
+            } else if (end < limit) {
+                position = end + 1;
+                return line.toByteArray();
+            }
+            position = 0;
+            limit = process.getInputStream().read(buffer);
+            if (limit < 0) {
+                throw ended();
+            }
+        }
+    }
+
+    private EOFException ended() {
+        try {
+            if (process.waitFor(EXIT_SECONDS, TimeUnit.SECONDS)) {
+                return new EOFException("ended with status " + process.exitValue());
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return new EOFException("closed its standard input or output");
+    }
+
+    /** Kills the process, and those that it has started: it may be a script. */
+    @Override
+    public void close() {
+        ProcessHandle[] descendants = process.descendants().toArray(ProcessHandle[]::new);
+        process.toHandle().destroyForcibly(); // not process.destroyForcibly(), which waits for a blocked writer
+        for (ProcessHandle each : descendants) {
+            each.destroyForcibly();
+        }
+    }
+}

@@ -1,0 +1,227 @@
+package dev.regente.sim.process;
+
+import dev.regente.election.kernel.Value;
+import java.io.IOException;
+import java.lang.ref.Cleaner;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+/**
+ * The requests to one process of a program, and to its twin if it has one. Callers hold the lock of this object from a
+ * request to its last reply. After a breach of the protocol the process is killed, and every request fails.
+ */
+final class Connection implements AutoCloseable {
+    /** The version of the protocol. */
+    static final int VERSION = 1;
+
+    private static final Cleaner UNUSED_KERNELS = Cleaner.create();
+    private static final int MAX_QUESTIONS = 100_000;
+
+    private final String name;
+    private final List<ChildProcess> children = new ArrayList<>();
+    private final Queue<Value> unused = new ConcurrentLinkedQueue<>();
+    private volatile String ended;
+    private long kernels;
+    private int questions;
+
+    /**
+     * Starts the processes; {@link #greet} follows.
+     *
+     * @throws KernelFailure if the program cannot be started
+     */
+    Connection(Launch launch) {
+        name = launch.name();
+        try {
+            children.add(new ChildProcess(launch.starter().start(false)));
+            if (launch.twin()) {
+                children.add(new ChildProcess(launch.starter().start(true)));
+            }
+        } catch (IOException e) {
+            throw end("cannot be started: " + e.getMessage());
+        }
+    }
+
+    /**
+     * Waits until the program has loaded, and agrees on the version.
+     *
+     * @throws KernelFailure if it reports an error, or speaks another protocol
+     */
+    synchronized void greet(String preamble) {
+        write(preamble);
+        Value.Rec reply = request(request("hello").with("version", VERSION));
+        if (reply.has("error")) {
+            close();
+            throw new KernelFailure(error(reply));
+        } else if (!Value.of(VERSION).equals(reply.fields().get("version"))) {
+            throw end("answers hello with " + JsonValues.write(reply) + ", and not with {\"version\":" + VERSION + "}");
+        }
+    }
+
+    /** Returns a request of this type, without other fields. */
+    static Value.Rec request(String type) {
+        return Value.rec("").with("type", type);
+    }
+
+    /** Returns the text of a reply that has an error. */
+    static String error(Value.Rec reply) {
+        return KernelFailure.brief(reply.get("error").toString());
+    }
+
+    /** Returns a new number for a kernel. The process is told to forget it when the owner is garbage. */
+    long newKernel(Object owner) {
+        List<Value> gone = new ArrayList<>();
+        for (Value each = unused.poll(); each != null; each = unused.poll()) {
+            gone.add(each);
+        }
+        if (!gone.isEmpty()) {
+            request(request("forget").with("kernels", new Value.Seq(gone)));
+        }
+        Value number = Value.of(++kernels);
+        Queue<Value> queue = unused;
+        UNUSED_KERNELS.register(owner, () -> queue.add(number));
+        return kernels;
+    }
+
+    /** Sends a request, and returns the first reply. */
+    Value.Rec request(Value.Rec request) {
+        questions = 0;
+        return exchange(request);
+    }
+
+    /** Answers the question with which the last reply ended, and returns the next reply. */
+    Value.Rec answer(long answer) {
+        return exchange(answerOf(answer));
+    }
+
+    private Value.Rec answerOf(long answer) {
+        if (++questions > MAX_QUESTIONS) {
+            throw end("chose or wrote more than " + MAX_QUESTIONS + " times in one event");
+        }
+        return request("answer").with("answer", answer);
+    }
+
+    /** Returns the effects of a reply. */
+    static List<Value> effects(Value.Rec reply) {
+        return reply.has("effects") ? reply.seq("effects") : List.of();
+    }
+
+    /** Whether the last effect of a reply waits for an answer. */
+    static boolean asks(Value.Rec reply) {
+        List<Value> effects = effects(reply);
+        return !effects.isEmpty() && !reply.has("error") && isQuestion(effects.get(effects.size() - 1));
+    }
+
+    static boolean isQuestion(Value effect) {
+        return is(effect, "choose") || is(effect, "persist");
+    }
+
+    private static boolean is(Value effect, String type) {
+        return effect instanceof Value.Rec rec
+                && Value.of(type).equals(rec.fields().get("type"));
+    }
+
+    private Value.Rec exchange(Value.Rec request) {
+        write(JsonValues.write(request) + "\n");
+        try {
+            byte[] line = children.get(0).readLine();
+            Value.Rec reply = parse(line);
+            byte[] twinLine = children.size() == 1 ? line : children.get(1).readLine();
+            return Arrays.equals(line, twinLine) ? reply : compare(reply, parse(twinLine));
+        } catch (IOException e) {
+            throw end(e.getMessage());
+        }
+    }
+
+    private void write(String text) {
+        if (ended != null) {
+            throw new KernelFailure(ended);
+        }
+        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        try {
+            for (ChildProcess child : children) {
+                child.write(bytes);
+            }
+        } catch (IOException e) {
+            throw end(e.getMessage());
+        }
+    }
+
+    private static Value.Rec parse(byte[] line) throws IOException {
+        try {
+            Value.Rec reply = JsonValues.object(JsonValues.read(line));
+            if (reply.has("effects") && !(reply.get("effects") instanceof Value.Seq)) {
+                throw new IllegalArgumentException("effects is not an array");
+            }
+            return reply;
+        } catch (IllegalArgumentException e) {
+            String start = new String(line, 0, Math.min(line.length, 80), StandardCharsets.UTF_8);
+            throw new IOException(
+                    "wrote a line that is no reply: " + start + " (" + e.getMessage()
+                            + "); other output belongs on standard error",
+                    e);
+        }
+    }
+
+    /** Returns the reply if the twin's has the same meaning; else an error, after both have finished the request. */
+    private Value.Rec compare(Value.Rec reply, Value.Rec twin) throws IOException {
+        List<Value> own = compared(reply);
+        List<Value> other = compared(twin);
+        if (own.equals(other) || (reply.has("error") && twin.has("error"))) {
+            return reply;
+        }
+        finish(children.get(0), reply);
+        finish(children.get(1), twin);
+        int first = 0;
+        while (own.get(first).equals(other.get(first))) {
+            first++;
+        }
+        return Value.rec("")
+                .with(
+                        "error",
+                        "it depends on the order of a set, or on hash(); use sorted(). With another hash seed, "
+                                + own.get(first) + " becomes " + other.get(first));
+    }
+
+    /** Returns the parts of a reply in the order of their comparison. What a kernel prints may differ. */
+    private static List<Value> compared(Value.Rec reply) {
+        List<Value> parts = new ArrayList<>(effects(reply));
+        parts.removeIf(effect -> is(effect, "print"));
+        if (reply.fields().get("state") instanceof Value.Rec state) {
+            state.fields().forEach((field, value) -> parts.add(Value.rec("").with(field, value)));
+        }
+        parts.add(reply.fields().getOrDefault("error", Value.of("nothing more")));
+        return parts;
+    }
+
+    private void finish(ChildProcess child, Value.Rec first) throws IOException {
+        for (Value.Rec reply = first; asks(reply); reply = parse(child.readLine())) {
+            child.write((JsonValues.write(answerOf(0)) + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+    }
+
+    /** Kills the process because of what it did, and returns the failure to throw. */
+    KernelFailure end(String what) {
+        if (ended == null) {
+            ended = KernelFailure.brief("the program " + name + " " + what);
+        }
+        children.forEach(ChildProcess::close);
+        return new KernelFailure(ended);
+    }
+
+    /** Returns why the process has ended; null while it runs. */
+    String ended() {
+        return ended;
+    }
+
+    @Override
+    public void close() {
+        if (ended == null) {
+            ended = "the program " + name + " was stopped";
+        }
+        children.forEach(ChildProcess::close);
+    }
+}

@@ -1,0 +1,299 @@
+package dev.regente.sim.process;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import dev.regente.election.kernel.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/**
+ * Converts the JSON of the kernel protocol to a {@link Value} and back, without loss. JSON texts with the same meaning
+ * give equal values, and a value gives one canonical text.
+ *
+ * <p>A value has no truth values, null or fractions. They become the texts {@code true}, {@code null} or {@code 0.5},
+ * which read well in a trace. A string that looks like one of them gets a leading quotation mark.
+ */
+public final class JsonValues {
+    /** JSON's {@code null}. */
+    public static final Value NULL = Value.of("null");
+
+    /** The field with the name of an object's type. */
+    static final String TYPE = "$type";
+
+    private static final String ITEMS = "items";
+    private static final long MAX_EXACT = (1L << 53) - 1;
+    private static final int MAX_DEPTH = 48;
+    private static final Set<String> WORDS = Set.of("true", "false", "null");
+    private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+    private static final Pattern FRACTION = Pattern.compile("-?\\d+\\.\\d+(E[+-]\\d+)?");
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
+            .streamReadConstraints(
+                    StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+            .build();
+
+    private JsonValues() {}
+
+    /** Returns a string as a value. */
+    public static Value of(String text) {
+        return Value.of(isLiteral(text) || text.startsWith("\"") ? "\"" + text : text);
+    }
+
+    /** Returns a truth value as a value. */
+    public static Value of(boolean flag) {
+        return Value.of(Boolean.toString(flag));
+    }
+
+    /** Returns a floating-point number as a value, with the same digits in every version of Java. */
+    public static Value of(double number) {
+        if (!Double.isFinite(number) || number == 0) {
+            return Value.of(Double.toString(number));
+        }
+        BigDecimal rounded;
+        int digits = 15;
+        do {
+            rounded = new BigDecimal(number).round(new MathContext(digits++, RoundingMode.HALF_EVEN));
+        } while (Double.parseDouble(rounded.toString()) != number);
+        rounded = rounded.stripTrailingZeros();
+        int exponent = rounded.precision() - rounded.scale() - 1;
+        boolean plain = exponent > -7 && exponent < 21;
+        String text = (plain ? rounded : rounded.scaleByPowerOfTen(-exponent)).toPlainString();
+        return Value.of(
+                text + (text.contains(".") ? "" : ".0") + (plain ? "" : (exponent < 0 ? "E" : "E+") + exponent));
+    }
+
+    /** Returns a set, in which neither order nor repetition has a meaning. */
+    static Value set(List<Value> items) {
+        Map<String, Value> sorted = new TreeMap<>();
+        items.forEach(item -> sorted.put(write(item), item));
+        return tagged("$set", List.copyOf(sorted.values()));
+    }
+
+    /** Returns a {@code $tuple}, {@code $set} or {@code $map} with these items. */
+    static Value tagged(String tag, List<Value> items) {
+        return new Value.Rec(tag, Map.of(ITEMS, new Value.Seq(items)));
+    }
+
+    /** Returns the items of an array, a tuple or a set, or the pairs of a map. */
+    static List<Value> items(Value value) {
+        if (value instanceof Value.Seq seq) {
+            return seq.items();
+        } else if (value instanceof Value.Rec rec && rec.name().startsWith("$")) {
+            return rec.seq(ITEMS);
+        }
+        throw wrong(value, "an array");
+    }
+
+    /** Returns the string that a value is. */
+    public static String string(Value value) {
+        if (value instanceof Value.Text text && !isLiteral(text.value())) {
+            return text.value().startsWith("\"") ? text.value().substring(1) : text.value();
+        }
+        throw wrong(value, "a string");
+    }
+
+    /** Returns the whole number that a value is. */
+    static long number(Value value) {
+        if (value instanceof Value.Num number) {
+            return number.value();
+        }
+        throw wrong(value, "a whole number");
+    }
+
+    /** Returns the number of 32 bits that a value is. */
+    static int integer(Value value) {
+        long number = number(value);
+        if (number != (int) number) {
+            throw wrong(value, "a number of 32 bits");
+        }
+        return (int) number;
+    }
+
+    /** Returns the number that a value is. */
+    static double real(Value value) {
+        return value instanceof Value.Text text && isLiteral(text.value()) && !WORDS.contains(text.value())
+                ? Double.parseDouble(text.value())
+                : (double) number(value);
+    }
+
+    /** Returns the truth value that a value is. */
+    static boolean flag(Value value) {
+        if (!value.equals(of(true)) && !value.equals(of(false))) {
+            throw wrong(value, "true or false");
+        }
+        return value.equals(of(true));
+    }
+
+    /** Returns the object that a value is. */
+    static Value.Rec object(Value value) {
+        if (value instanceof Value.Rec rec && !rec.name().startsWith("$")) {
+            return rec;
+        }
+        throw wrong(value, "an object");
+    }
+
+    private static IllegalArgumentException wrong(Value value, String expected) {
+        return new IllegalArgumentException(KernelFailure.brief(write(value)) + " is not " + expected);
+    }
+
+    private static boolean isLiteral(String text) {
+        char first = text.isEmpty() ? ' ' : text.charAt(0);
+        return WORDS.contains(text)
+                || NOT_FINITE.contains(text)
+                || ((first == '-' || Character.isDigit(first))
+                        && FRACTION.matcher(text).matches());
+    }
+
+    /**
+     * Reads one JSON value in UTF-8.
+     *
+     * @throws IllegalArgumentException if it is none, or breaks a rule of the protocol
+     */
+    public static Value read(byte[] json) {
+        try (JsonParser parser = JSON.createParser(json)) {
+            Value value = read(parser, parser.nextToken());
+            if (parser.nextToken() != null) {
+                throw new IllegalArgumentException("there is more than one JSON value");
+            }
+            return value;
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(KernelFailure.brief(e.getOriginalMessage()), e);
+        } catch (java.io.CharConversionException e) {
+            throw new IllegalArgumentException("it is not UTF-8", e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Value read(JsonParser parser, JsonToken token) throws IOException {
+        if (token == null) {
+            throw new IllegalArgumentException("there is no JSON value");
+        }
+        return switch (token) {
+            case VALUE_NUMBER_INT -> Value.of(parser.getLongValue());
+            case VALUE_NUMBER_FLOAT -> of(parser.getDoubleValue());
+            case VALUE_STRING -> of(parser.getText());
+            case START_ARRAY -> {
+                List<Value> items = new ArrayList<>();
+                for (JsonToken next = parser.nextToken(); next != JsonToken.END_ARRAY; next = parser.nextToken()) {
+                    items.add(read(parser, next));
+                }
+                yield new Value.Seq(items);
+            }
+            case START_OBJECT -> {
+                TreeMap<String, Value> fields = new TreeMap<>();
+                for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+                    fields.put(name, read(parser, parser.nextToken()));
+                }
+                yield object(fields);
+            }
+            default -> Value.of(token.asString());
+        };
+    }
+
+    private static Value object(NavigableMap<String, Value> fields) {
+        Value type = fields.remove(TYPE);
+        String name = type == null ? "" : string(type);
+        String tag = fields.ceilingKey("$");
+        if (!name.startsWith("$") && (tag == null || !tag.startsWith("$"))) {
+            return new Value.Rec(name, fields);
+        } else if (type != null || fields.size() > 1) {
+            throw new IllegalArgumentException("names that begin with $ are reserved: " + fields.keySet() + name);
+        }
+        Value content = fields.get(tag);
+        return switch (tag) {
+            case "$int" -> Value.of(Long.parseLong(string(content)));
+            case "$float" -> of(Double.parseDouble(string(content)));
+            case "$bytes" -> Value.of(HexFormat.of().parseHex(string(content)));
+            case "$set" -> set(items(content));
+            case "$tuple" -> tagged(tag, items(content));
+            case "$map" -> {
+                for (Value pair : items(content)) {
+                    if (!(pair instanceof Value.Seq seq) || seq.items().size() != 2) {
+                        throw wrong(pair, "a key and a value");
+                    }
+                }
+                yield tagged(tag, items(content));
+            }
+            default -> throw new IllegalArgumentException("names that begin with $ are reserved: " + tag);
+        };
+    }
+
+    /** Returns the canonical text of a value: one line of ASCII, without spaces, with sorted fields and sets. */
+    public static String write(Value value) {
+        StringBuilder json = new StringBuilder(128);
+        write(value, json);
+        return json.toString();
+    }
+
+    private static void write(Value value, StringBuilder json) {
+        if (value instanceof Value.Num number) {
+            boolean exact = number.value() >= -MAX_EXACT && number.value() <= MAX_EXACT;
+            json.append(exact ? "" : "{\"$int\":\"").append(number.value()).append(exact ? "" : "\"}");
+        } else if (value instanceof Value.Text text) {
+            if (NOT_FINITE.contains(text.value())) {
+                json.append("{\"$float\":\"").append(text.value()).append("\"}");
+            } else if (isLiteral(text.value())) {
+                json.append(text.value());
+            } else {
+                quote(string(text), json);
+            }
+        } else if (value instanceof Value.Bytes bytes) {
+            json.append("{\"$bytes\":\"")
+                    .append(HexFormat.of().formatHex(bytes.toArray()))
+                    .append("\"}");
+        } else if (value instanceof Value.Seq seq) {
+            json.append('[');
+            for (int i = 0; i < seq.items().size(); i++) {
+                write(seq.items().get(i), json.append(i == 0 ? "" : ","));
+            }
+            json.append(']');
+        } else {
+            write((Value.Rec) value, json);
+        }
+    }
+
+    private static void write(Value.Rec rec, StringBuilder json) {
+        int empty = json.append('{').length();
+        if (rec.name().startsWith("$")) {
+            write(rec.get(ITEMS), quote(rec.name(), json).append(':'));
+        } else {
+            if (!rec.name().isEmpty()) {
+                quote(rec.name(), quote(TYPE, json).append(':'));
+            }
+            rec.fields()
+                    .forEach((name, field) -> write(
+                            field,
+                            quote(name, json.append(json.length() == empty ? "" : ","))
+                                    .append(':')));
+        }
+        json.append('}');
+    }
+
+    private static StringBuilder quote(String text, StringBuilder json) {
+        json.append('"');
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c < ' ' || c > '~') {
+                json.append("\\u").append(HexFormat.of().toHexDigits(c));
+            } else {
+                json.append(c == '"' || c == '\\' ? "\\" : "").append(c);
+            }
+        }
+        return json.append('"');
+    }
+}

@@ -1,0 +1,23 @@
+package dev.regente.sim.process;
+
+/** An error that a kernel's program reported, or a breach of the protocol. Its text is all: it has no stack trace. */
+public final class KernelFailure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_TEXT = 600;
+
+    KernelFailure(String text) {
+        super(text, null, false, false);
+    }
+
+    /** Returns a program's text as one short line without control characters. */
+    static String brief(String text) {
+        String line = text.length() > MAX_TEXT ? text.substring(0, MAX_TEXT) + "..." : text;
+        return line.replaceAll("[\\p{Cc}\\p{Cf}\\p{Cs}]+", " ");
+    }
+
+    @Override
+    @SuppressWarnings("OverrideThrowableToString") // the simulator reports an exception by this text
+    public String toString() {
+        return getMessage();
+    }
+}

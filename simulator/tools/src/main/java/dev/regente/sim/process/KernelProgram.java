@@ -1,0 +1,76 @@
+package dev.regente.sim.process;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+
+/**
+ * A program whose processes host kernels. A process starts when a thread first needs it, hosts all nodes of many runs,
+ * and is replaced when it has ended. Thread-safe.
+ */
+public final class KernelProgram implements AutoCloseable {
+    private final Launch launch;
+    private final AtomicReferenceArray<Connection> connections;
+    private final AtomicInteger threads = new AtomicInteger();
+    private final ThreadLocal<Integer> place;
+    private volatile boolean closed;
+
+    /** Creates a program that runs in at most this many processes, not counting twins. Threads take turns in them. */
+    @SuppressWarnings("ThreadLocalUsage") // each program spreads threads over its own processes
+    public KernelProgram(Launch launch, int processes) {
+        this.launch = launch;
+        this.connections = new AtomicReferenceArray<>(processes);
+        this.place = ThreadLocal.withInitial(() -> Math.floorMod(threads.getAndIncrement(), processes));
+    }
+
+    /**
+     * Starts the process of this thread unless it runs, and waits until it is ready.
+     *
+     * @throws KernelFailure if the program does not start, such as after a syntax error
+     */
+    public void start() {
+        connection();
+    }
+
+    /** Returns a kernel for a node. Its methods block, and throw {@link KernelFailure} for an error of the program. */
+    public Kernel<JsonMessage> kernel(Setting setting) {
+        return new ProgramKernel(this, setting);
+    }
+
+    /** Returns why the process of this thread has ended; null if it runs, or was never started. */
+    public String ended() {
+        Connection connection = connections.get(place.get());
+        return connection == null ? null : connection.ended();
+    }
+
+    /** How the program is started. */
+    public Launch launch() {
+        return launch;
+    }
+
+    synchronized Connection connection() {
+        Connection connection = connections.get(place.get());
+        if (connection == null || connection.ended() != null) {
+            connection = new Connection(launch);
+            connections.set(place.get(), connection);
+            if (closed) {
+                connection.close();
+            }
+            connection.greet(launch.preamble());
+        }
+        return connection;
+    }
+
+    /** Kills all processes, also while other threads wait for them. */
+    @Override
+    public void close() {
+        closed = true;
+        for (int i = 0; i < connections.length(); i++) {
+            Connection connection = connections.get(i);
+            if (connection != null) {
+                connection.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,180 @@
+package dev.regente.sim.process;
+
+import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.Sha256;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The programs that the option {@code --kernel} names, for scenarios with {@code algorithm: process:NAME}. Nothing else
+ * adds one: a scenario or a recorded run may come from anybody, and has only the name.
+ *
+ * <p>They hold for the thread that opens them, and for the threads that it starts, until they are closed.
+ */
+public final class NamedPrograms implements AutoCloseable {
+    private static final InheritableThreadLocal<NamedPrograms> OPEN = new InheritableThreadLocal<>();
+    private static final Pattern NAMED = Pattern.compile("([\\p{L}\\p{N}_.-]+)=(.*)", Pattern.DOTALL);
+    private static final Pattern WORD = Pattern.compile("\"([^\"]*)\"|'([^']*)'|(\\S+)");
+    private static final long MAX_SOURCE = 1_000_000;
+    private static final long MAX_DIGESTED = 64 << 20;
+
+    private final Map<String, KernelProgram> programs = new TreeMap<>();
+    private final List<String> options;
+    private final Thread atExit = new Thread(this::stop);
+
+    private NamedPrograms(List<String> options) {
+        this.options = List.copyOf(options);
+    }
+
+    /**
+     * Reads the values of {@code --kernel}: {@code FILE.py}, {@code NAME=FILE.py} or {@code NAME=COMMAND}. Starts no
+     * kernel yet.
+     *
+     * @throws ScenarioException if one is wrong
+     */
+    public static NamedPrograms open(List<String> options) {
+        NamedPrograms all = new NamedPrograms(options);
+        for (String option : options) {
+            Matcher named = NAMED.matcher(option);
+            String program = named.matches() ? named.group(2).strip() : option;
+            boolean python = program.endsWith(".py") && (!named.matches() || isFile(program) || !program.contains(" "));
+            if (!python && (!named.matches() || program.isEmpty())) {
+                throw new ScenarioException(
+                        "--kernel is a Python file, or NAME=COMMAND such as \"bully=node bully.js\"," + " not \""
+                                + option + "\"");
+            }
+            Launch launch = python ? python(Path.of(program)) : command(program);
+            String name = named.matches() ? named.group(1) : launch.name().replaceFirst("\\.py$", "");
+            int processes = Runtime.getRuntime().availableProcessors();
+            if (all.programs.put(name, new KernelProgram(launch, processes)) != null) {
+                throw new ScenarioException("--kernel names two programs " + name + "; write NAME=... for one of them");
+            }
+        }
+        if (!options.isEmpty()) {
+            Runtime.getRuntime().addShutdownHook(all.atExit);
+            OPEN.set(all);
+        }
+        return all;
+    }
+
+    private static Launch python(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw new ScenarioException("--kernel: there is no file " + file);
+        }
+        Map<String, String> files = PythonImports.of(
+                file.getFileName().toString(),
+                source(file),
+                name -> Files.isRegularFile(file.resolveSibling(name)) ? source(file.resolveSibling(name)) : null);
+        return Python.find().launch(files, "", false, NamedPrograms::builder);
+    }
+
+    private static String source(Path file) {
+        try {
+            if (Files.size(file) > MAX_SOURCE) {
+                throw new ScenarioException(file + " has more than " + MAX_SOURCE / 1_000_000 + " MB");
+            }
+            return Files.readString(file).replace("\r\n", "\n");
+        } catch (CharacterCodingException e) {
+            throw new ScenarioException(file + " is not in UTF-8: save it in that encoding");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Splits a command at spaces outside of quotation marks. No shell reads it. */
+    private static Launch command(String text) {
+        List<String> words = new ArrayList<>();
+        StringBuilder content = new StringBuilder();
+        for (Matcher word = WORD.matcher(text); word.find(); ) {
+            String next = word.group(word.group(1) != null ? 1 : word.group(2) != null ? 2 : 3);
+            words.add(next);
+            content.append(isFile(next) ? digest(Path.of(next)) : next).append('\0');
+        }
+        String digest = Sha256.of(content.toString().getBytes(StandardCharsets.UTF_8));
+        return new Launch(text, twin -> builder(words).start(), "", false, digest);
+    }
+
+    private static boolean isFile(String word) {
+        try {
+            return Files.isRegularFile(Path.of(word));
+        } catch (InvalidPathException e) {
+            return false;
+        }
+    }
+
+    private static String digest(Path file) {
+        try {
+            long size = Files.size(file);
+            return size > MAX_DIGESTED ? Long.toString(size) : Sha256.of(Files.readAllBytes(file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static ProcessBuilder builder(List<String> command) {
+        return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+    }
+
+    /**
+     * Returns the program with this name, started.
+     *
+     * @throws ScenarioException if the command line names none, or it does not start
+     */
+    public static KernelProgram find(String name) {
+        NamedPrograms all = OPEN.get();
+        KernelProgram program = all == null ? null : all.programs.get(name);
+        if (program == null) {
+            String plain = name.matches("[\\p{L}\\p{N}_.-]{1,60}") ? name : "NAME";
+            throw new ScenarioException("the scenario needs the program of process:" + plain + " (cluster.algorithm):"
+                    + " add --kernel " + plain + ".py, or --kernel \"" + plain + "=COMMAND\"");
+        }
+        try {
+            program.start();
+        } catch (KernelFailure e) {
+            throw new ScenarioException(e.getMessage());
+        }
+        return program;
+    }
+
+    /** Returns the values of {@code --kernel} of the running command. */
+    public static List<String> options() {
+        NamedPrograms all = OPEN.get();
+        return all == null ? List.of() : all.options;
+    }
+
+    /** Returns the words of another command of {@code sim}, followed by the {@code --kernel} options of the running one. */
+    public static String[] withOptions(String... words) {
+        List<String> all = new ArrayList<>(List.of(words));
+        options().forEach(program -> all.addAll(List.of("--kernel", program)));
+        return all.toArray(new String[0]);
+    }
+
+    private void stop() {
+        programs.values().forEach(KernelProgram::close);
+    }
+
+    /** Kills the processes. */
+    @Override
+    public void close() {
+        if (!options.isEmpty()) {
+            stop();
+            OPEN.remove();
+            try {
+                Runtime.getRuntime().removeShutdownHook(atExit);
+            } catch (IllegalStateException e) {
+                // the JVM is ending
+            }
+        }
+    }
+}

@@ -1,0 +1,125 @@
+package dev.regente.sim.process;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.Sha256;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * An installed Python, which runs kernels on the package {@code regente.py}.
+ *
+ * @param executable the interpreter, without a launcher such as {@code py} or that of pyenv
+ * @param prefix the directory below which its standard library lies
+ */
+public record Python(Path executable, Path prefix) {
+    /** The environment variable that names the interpreter. */
+    public static final String VARIABLE = "REGENTE_PYTHON";
+
+    /** The name of the package's file. */
+    public static final String PACKAGE = "regente.py";
+
+    private static final String PROBE = "import json,sys;sys.exit(1) if sys.version_info<(3,9) else"
+            + " print(json.dumps([sys.executable,sys.base_prefix]))";
+
+    /** Reads the package and the kernel's files from standard input, so that the process needs no file of ours. */
+    private static final String BOOT = "import sys;sys.path[:]=filter(None,sys.path);import json,types;"
+            + "p,f,k,c=json.loads(sys.stdin.buffer.readline());m=sys.modules['regente']=types.ModuleType('regente');"
+            + "exec(compile(p,'regente.py','exec'),vars(m));m._serve(dict(f),k,c)";
+
+    /**
+     * Finds Python 3.9 or later: the one that {@value #VARIABLE} names, else on the PATH.
+     *
+     * @throws ScenarioException if there is none; the message says what to install
+     */
+    public static Python find() {
+        return find(System.getenv(VARIABLE), File.separatorChar == '\\');
+    }
+
+    static Python find(String named, boolean windows) {
+        for (List<String> command : candidates(named, windows)) {
+            Python found = probe(command);
+            if (found != null) {
+                return found;
+            }
+        }
+        throw new ScenarioException(
+                named == null || named.isEmpty()
+                        ? "there is no Python 3.9 or later: install it from python.org, or with apt-get install python3,"
+                                + " or set " + VARIABLE + " to its path"
+                        : VARIABLE + " is " + named + ", which is no Python 3.9 or later");
+    }
+
+    /** Returns the commands to try. On Windows {@code python3} is mostly a link to the store, which fails the probe. */
+    static List<List<String>> candidates(String named, boolean windows) {
+        if (named != null && !named.isEmpty()) {
+            return List.of(List.of(named));
+        }
+        return windows
+                ? List.of(List.of("py", "-3"), List.of("python"), List.of("python3"))
+                : List.of(List.of("python3"), List.of("python"));
+    }
+
+    private static Python probe(List<String> interpreter) {
+        List<String> command = new ArrayList<>(interpreter);
+        command.addAll(List.of("-I", "-c", PROBE));
+        try {
+            Process process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            process.getOutputStream().close();
+            try (ChildProcess child = new ChildProcess(process)) {
+                List<Value> paths = JsonValues.items(JsonValues.read(child.readLine()));
+                return new Python(Path.of(JsonValues.string(paths.get(0))), Path.of(JsonValues.string(paths.get(1))));
+            }
+        } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
+            return null; // not installed, too old, or another program
+        }
+    }
+
+    /** Returns the text of the package. */
+    public static String packageText() {
+        try (InputStream in = Python.class.getResourceAsStream(PACKAGE)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Returns how to start a kernel. It runs under a fixed hash seed, and its twin under another one.
+     *
+     * @param files the texts by file name, such as {@code bully.py}; the first has the kernel
+     * @param kernel the name of its class; empty for the only one
+     * @param confined whether it gets only the standard library and, on Linux, limited memory and no new processes
+     * @param builder prepares a process for a command
+     */
+    public Launch launch(
+            Map<String, String> files,
+            String kernel,
+            boolean confined,
+            Function<List<String>, ProcessBuilder> builder) {
+        List<String> command = new ArrayList<>(List.of(executable.toString(), "-B", "-X", "utf8"));
+        command.addAll(confined ? List.of("-S", "-c", BOOT) : List.of("-c", BOOT));
+        Value sources = Value.seq(
+                files.entrySet(),
+                file -> new Value.Seq(List.of(JsonValues.of(file.getKey()), JsonValues.of(file.getValue()))));
+        String preamble = JsonValues.write(new Value.Seq(
+                List.of(JsonValues.of(packageText()), sources, JsonValues.of(kernel), JsonValues.of(confined))));
+        Launch.Starter starter = twin -> {
+            ProcessBuilder process = builder.apply(command);
+            process.environment().put("PYTHONHASHSEED", twin ? "2" : "1");
+            return process.start();
+        };
+        String digest = Sha256.of(preamble.getBytes(StandardCharsets.UTF_8));
+        return new Launch(files.keySet().iterator().next(), starter, preamble + "\n", true, digest);
+    }
+}

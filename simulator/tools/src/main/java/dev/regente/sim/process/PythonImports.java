@@ -1,0 +1,40 @@
+package dev.regente.sim.process;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Collects the files that a Python file imports from its own directory. */
+public final class PythonImports {
+    private PythonImports() {}
+
+    /**
+     * Returns the texts of a file and of all that it imports, by file name, that file first. A copy of the package is
+     * left out.
+     *
+     * @param beside returns the text of a file in the same directory; null if there is none
+     */
+    public static Map<String, String> of(String name, String text, UnaryOperator<String> beside) {
+        Map<String, String> files = new LinkedHashMap<>(Map.of(name, text));
+        Deque<String> waiting = new ArrayDeque<>(List.of(text));
+        while (!waiting.isEmpty()) {
+            for (String line : waiting.remove().lines().toList()) {
+                String[] words = line.strip().split("[^\\p{L}\\p{N}_]+", 50);
+                int end = words[0].equals("import") ? words.length : words[0].equals("from") ? 2 : 0;
+                for (int i = 1; i < Math.min(end, words.length); i++) {
+                    String file = words[i] + ".py";
+                    String found = files.containsKey(file) || file.equals(Python.PACKAGE) ? null : beside.apply(file);
+                    if (found != null) {
+                        files.put(file, found);
+                        waiting.add(found);
+                    }
+                }
+            }
+        }
+        files.replaceAll((file, content) -> content.startsWith("\uFEFF") ? content.substring(1) : content);
+        return files;
+    }
+}
