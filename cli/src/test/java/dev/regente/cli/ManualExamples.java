@@ -52,7 +52,7 @@ import javax.sql.DataSource;
 import org.slf4j.Logger;
 
 /** Examples of the manual, for the compiler to check; see {@link PageExamplesTest}. Nothing calls them. */
-@SuppressWarnings({"UnusedVariable", "UnusedMethod", "try"})
+@SuppressWarnings({"UnusedVariable", "UnusedMethod", "DoNotCallSuggester", "try"})
 abstract class ManualExamples {
     /** The reader's own code. */
     interface Application {
@@ -263,7 +263,7 @@ abstract class ManualExamples {
         run.at(2_000_000_000L, s -> s.crash(NodeId.of(3), false));
         run.at(4_000_000_000L, s -> s.restart(NodeId.of(3)));
         run.run(10_000_000_000L);
-        System.out.println(run.violations() + " " + run.fingerprint() + " " + run.traffic());
+        System.out.println(run.violations() + " " + run.fingerprint());
     }
 
     public static final class MySystem implements SystemUnderTest {
