@@ -2,7 +2,6 @@ package dev.regente.cli;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
-import dev.regente.election.ElectionControl;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.Preemption;
@@ -46,7 +45,6 @@ import picocli.CommandLine.Spec;
             "130 or 143 when stopped by Ctrl-C or a signal."
         })
 public final class NodeCommand implements Callable<Integer> {
-    private static final Duration REHEARSAL_TIME = Duration.ofMillis(150);
 
     enum Events {
         JSON,
@@ -111,7 +109,7 @@ public final class NodeCommand implements Callable<Integer> {
         // the events already say who leads
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election.leader", "warn");
         CompletableFuture<String> end = new CompletableFuture<>();
-        CompletableFuture<Void> leaderKnown = new CompletableFuture<>();
+
         EventPrinter printer = new EventPrinter(node.id, events == Events.JSON, System.out);
         AtomicBoolean hasOwnRecord = new AtomicBoolean();
         Election election;
@@ -120,13 +118,10 @@ public final class NodeCommand implements Callable<Integer> {
                 printer.accept(event);
                 if (event.kind() == ElectionEvent.Kind.HALTED) {
                     end.complete(event.reason());
-                } else if (event.kind() == ElectionEvent.Kind.LEADER && event.node() != null) {
-                    leaderKnown.complete(null);
                 } else if (DiskReplacement.showsOwnRecord(event)) {
                     hasOwnRecord.set(true);
                 }
             });
-            builder.withoutWarmUp();
             if (action != null) {
                 builder.replacesLostDisk(force);
             }
@@ -134,7 +129,6 @@ public final class NodeCommand implements Callable<Integer> {
             election = builder.build();
             observation.startHttp(node.id, election, printer);
             election.start();
-            rehearseOnce(leaderKnown);
         } catch (ElectionStartException | IOException e) {
             return fail(e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
         }
@@ -156,18 +150,6 @@ public final class NodeCommand implements Callable<Integer> {
         } catch (InterruptedException | ExecutionException e) {
             return ExitCode.OK;
         }
-    }
-
-    /** Warms up the code of a fail-over once there is a leader, so that nobody waits for it. */
-    private static void rehearseOnce(CompletableFuture<Void> leaderKnown) {
-        Thread thread = new Thread(
-                () -> {
-                    leaderKnown.join();
-                    ElectionControl.rehearse(REHEARSAL_TIME);
-                },
-                "regente-rehearsal");
-        thread.setDaemon(true);
-        thread.start();
     }
 
     /** An administrator may replace a disk: the files must then belong to the user who runs the node. */

@@ -17,7 +17,9 @@ import dev.regente.election.storage.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -51,9 +53,9 @@ public final class Attachment<M> {
     private volatile @Nullable KernelHost<M> host;
 
     private Attachment(String name, Kernel<M> kernel, MessageCodec<M> codec) {
-        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(Election.DEFAULT_KERNEL_NAME)) {
+        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(Participant.SINGLE)) {
             throw new IllegalArgumentException("an attachment's name has 1 to 20 lower-case letters, digits and hyphens"
-                    + " and is not '" + Election.DEFAULT_KERNEL_NAME + "'; this one is '" + name + "'");
+                    + " and is not '" + Participant.SINGLE + "'; this one is '" + name + "'");
         }
         this.name = name;
         this.kernel = Objects.requireNonNull(kernel, "kernel");
@@ -156,6 +158,16 @@ public final class Attachment<M> {
         return running.request(ask);
     }
 
+    /** Checks the names before any store is opened: two attachments of one name would use the same files. */
+    static void checkNames(List<Attachment<?>> all) {
+        Set<String> names = new TreeSet<>();
+        for (Attachment<?> each : all) {
+            if (!names.add(each.name)) {
+                throw new IllegalArgumentException("two attachments are called " + each.name);
+            }
+        }
+    }
+
     String name() {
         return name;
     }
@@ -183,7 +195,7 @@ public final class Attachment<M> {
     }
 
     /** Opens the stores of the kernel, for the node of this election. */
-    KernelSetup<M> open(NodeStorage storage, Election election) throws StorageException {
+    KernelSetup<M> open(NodeStorage storage, ElectionRun election) throws StorageException {
         Map<String, Store> opened = new TreeMap<>();
         for (Map.Entry<String, Predicate<Value>> each : stores.entrySet()) {
             String file = name + "-" + each.getKey();
@@ -201,24 +213,24 @@ public final class Attachment<M> {
     }
 
     private final class Listener implements KernelSetup.Listener {
-        private final Election election;
+        private final ElectionRun election;
 
-        Listener(Election election) {
+        Listener(ElectionRun election) {
             this.election = election;
         }
 
         @Override
         public void published(Notice notice, long nanos) {
             boolean isHandled = tap.test(notice);
-            toElection.apply(notice).forEach(election.control()::requestNow);
+            toElection.apply(notice).forEach(request -> election.ask(election.translate(request)));
             if (!isHandled) {
-                election.loop().callback("the listener of " + name, () -> listener.accept(notice));
+                election.state.call("the listener of " + name, () -> listener.accept(notice));
             }
         }
 
         @Override
         public void explained(Explanation explanation, long nanos) {
-            election.loop().optionalCallback("the explanations of " + name, () -> explanations.accept(explanation));
+            election.state.callIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
         }
     }
 }

@@ -44,9 +44,6 @@ final class Callbacks {
     @Nullable
     Consumer<String> trace;
 
-    /** Whether the code of a fail-over is warmed up once there is a leader. */
-    boolean warmsUp = true;
-
     /** Who may change the members. */
     MemberRights memberRights = MemberRights.ALL;
     /** What the kernel is told at each start, before its first message. */
@@ -86,7 +83,6 @@ final class Callbacks {
         copy.backOff = backOff;
         copy.trace = trace;
         copy.service = service;
-        copy.warmsUp = warmsUp;
         copy.memberRights = memberRights;
         copy.firstRequests.addAll(firstRequests);
         return copy;

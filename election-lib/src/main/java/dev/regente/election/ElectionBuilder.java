@@ -54,6 +54,7 @@ public final class ElectionBuilder {
     private @Nullable Path data;
     private boolean volatileData;
     private boolean insecure;
+    private boolean warmsUp = true;
     private Security security = Security.NONE;
     private final Callbacks callbacks = new Callbacks();
     /** The methods called so far that {@link #buildNode} does not allow. */
@@ -443,11 +444,11 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Leaves out the warm-up. Otherwise, when a process hears of its first leader, it runs the code of a fail-over for a moment in
-     * a thread of its own, which needs about 40 ms of processor time: a JVM is several times slower at what it has never done.
+     * Leaves out the JVM warm-up. Otherwise, when a process without a lease store hears of its first leader, it {@linkplain
+     * ElectionControl#rehearse runs a few failovers} in the background: a JVM is several times slower at what it has never done.
      */
     public ElectionBuilder withoutWarmUp() {
-        callbacks.warmsUp = false;
+        warmsUp = false;
         return this;
     }
 
@@ -468,7 +469,8 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not say who asks");
         }
-        return new Election(config(), callbacks.copy(), List.copyOf(attachments));
+        Participant single = new Participant("", config(), callbacks.copy(), List.copyOf(attachments));
+        return new Election(new Node(single.config(), single, null, warmsUp), single);
     }
 
     /**
@@ -478,16 +480,8 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException as {@link #build}
      */
     public Members members() {
-        int named = self;
-        boolean forgets = volatileData;
-        try {
-            self = members.isEmpty() ? 1 : members.keySet().iterator().next();
-            volatileData = data == null;
-            return new Members(config(), NodeId.of(named == 0 ? self : named));
-        } finally {
-            self = named;
-            volatileData = forgets;
-        }
+        int first = members.isEmpty() ? 1 : members.keySet().iterator().next();
+        return new Members(withPeers(first), NodeId.of(self == 0 ? first : self));
     }
 
     /**
@@ -504,7 +498,7 @@ public final class ElectionBuilder {
         }
         ElectionConfig config = config();
         callbacks.checkLevel(config.safety());
-        return new ElectionNode(config, callbacks.check);
+        return new ElectionNode(new Node(config, null, callbacks.check, warmsUp));
     }
 
     /** Creates a member. A voter of priority {@link #NEVER} becomes a witness. */
@@ -549,35 +543,39 @@ public final class ElectionBuilder {
         if (self < 1) {
             throw new IllegalArgumentException("the id of this node is 1 or more, not " + self);
         }
-        if (members.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
-        }
-        if ((data == null) == !volatileData) {
+        if (!members.isEmpty() && (data == null) == !volatileData) {
             throw new IllegalArgumentException(
                     data == null
                             ? "this node needs a data directory: data(...), or volatileData() for a node that forgets"
                             : "a node has a data directory or is volatile, not both");
         }
+        return withPeers(self);
+    }
+
+    private ElectionConfig withPeers(int number) {
+        if (members.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
+        }
+        if (!members.containsKey(number)) {
+            throw new IllegalArgumentException(
+                    "node " + number + " is not among the peers " + members.keySet() + ": list this node too");
+        }
         Map<NodeId, String> addresses = new LinkedHashMap<>();
         List<Roster.Member> all = new ArrayList<>();
         members.forEach((id, member) -> {
-            boolean own = id == self;
+            boolean own = id == number;
             all.add(ranked(
                     NodeId.of(id),
                     own && role != null ? role : member.role(),
                     own && priority != null ? priority : member.priority()));
             addresses.put(NodeId.of(id), member.address());
         });
-        if (!members.containsKey(self)) {
-            throw new IllegalArgumentException(
-                    "node " + self + " is not among the peers " + members.keySet() + ": list this node too");
-        }
         return config(
-                NodeId.of(self),
+                NodeId.of(number),
                 all,
                 addresses,
-                bind == null ? members.get(self).address() : bind);
+                bind == null ? members.get(number).address() : bind);
     }
 
     private ElectionConfig config(NodeId id, List<Roster.Member> all, Map<NodeId, String> addresses, String listensAt) {

@@ -2,7 +2,6 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.storage.DataDirectory;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.Mesh;
@@ -21,21 +20,23 @@ import java.util.function.Supplier;
  * @see Election#control
  */
 public final class ElectionControl {
-    private final Election election;
+    private final Node node;
+    private final Participant participant;
 
-    ElectionControl(Election election) {
-        this.election = election;
+    ElectionControl(Node node, Participant participant) {
+        this.node = node;
+        this.participant = participant;
     }
 
     /**
-     * Warms up the code for the first real fail-over: three nodes in this process elect leaders over loopback, for about this
-     * long with each algorithm. Useful once in a process, before the first start. Returns at most two seconds later than that,
-     * however busy the machine is.
+     * Warms up the JVM for the first real failover: three nodes in this process elect leaders over loopback, for about this long with
+     * each algorithm. The library does the same in the background when it hears of its first leader; call this to have it done before the
+     * start. Returns at most two seconds later than that, however busy the machine is.
      *
      * @return the number of leads; 0 if this machine is too busy, or has no loopback
      */
     public static int rehearse(Duration duration) {
-        return Rehearsal.run(duration);
+        return WarmUp.runNow(duration);
     }
 
     /**
@@ -47,12 +48,12 @@ public final class ElectionControl {
      * @throws ElectionStartException as at the start
      */
     public boolean checkData() throws ElectionStartException {
-        ElectionConfig config = election.config();
+        ElectionConfig config = participant.config();
         if (config.data().isEmpty()) {
             return false;
         }
         try (DataDirectory data = DataDirectory.open(config.data().get(), config.cluster(), config.self())) {
-            return data.wasWritten(Election.TERM_STORE);
+            return data.wasWritten(Participant.TERM_STORE);
         } catch (StorageException e) {
             throw new ElectionStartException(e);
         }
@@ -66,7 +67,7 @@ public final class ElectionControl {
      */
     public void checkNetwork() throws ElectionStartException {
         try {
-            Mesh.check(election.config().network(1, true, Map.of(), null));
+            Mesh.check(participant.config().network(1, true, Map.of(), null));
         } catch (MeshException e) {
             throw new ElectionStartException(e);
         }
@@ -79,13 +80,14 @@ public final class ElectionControl {
      * @throws IllegalStateException if the node was not started
      */
     public Optional<Instant> certificateEnd() {
-        return election.running().certificateEnd();
+        return node.started().loop.certificateEnd();
     }
 
     /** Returns the members that this node knows, each with its address. Another node may know newer ones. */
     public Map<Roster.Member, String> members() {
         Map<Roster.Member, String> members = new LinkedHashMap<>();
-        election.knownMembers()
+        ElectionRun run = participant.last;
+        (run == null ? ElectionMembers.configured(participant.config()) : run.members.members())
                 .forEach(each ->
                         members.put(new Roster.Member(each.id(), each.role(), each.priority()), each.address()));
         return members;
@@ -95,21 +97,7 @@ public final class ElectionControl {
     public boolean request(ElectionRequest request) {
         // checked here, because an exception on the loop would stop the node
         Objects.requireNonNull(request, "request");
-        // checked again on the loop: another election may have this one's name by then
-        return !election.hasEnded() && election.host().request(() -> election.hasEnded() ? null : ask(request));
-    }
-
-    /** Sends a request to the election. On the loop. */
-    void requestNow(ElectionRequest request) {
-        election.host().requestNow(ask(request));
-    }
-
-    /** Translates a request for the kernel. On the loop. */
-    private Ask ask(ElectionRequest request) {
-        Ask ask = request.toAsk();
-        return ask instanceof ElectionAsk.Eligible eligible
-                ? election.objections().requested(eligible)
-                : ask;
+        return participant.run().request(request);
     }
 
     /** @deprecated use {@link Attachment#request(Ask)} */
@@ -126,6 +114,6 @@ public final class ElectionControl {
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */
     public void isolate(boolean isolated) {
-        election.running().isolate(isolated);
+        node.started().loop.isolate(isolated);
     }
 }

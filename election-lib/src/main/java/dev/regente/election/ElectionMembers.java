@@ -21,28 +21,28 @@ import org.slf4j.LoggerFactory;
 final class ElectionMembers implements MemberService.Host {
     private static final Logger LOG = LoggerFactory.getLogger(Election.class);
 
-    private final Election election;
+    private final ElectionRun election;
     private final List<Attachment<?>> attachments;
     /** The members since the last change; null if there was none. */
     private volatile @Nullable Configuration changed;
 
     private List<String> warnings = List.of();
 
-    ElectionMembers(Election election, List<Attachment<?>> attachments) {
+    ElectionMembers(ElectionRun election, List<Attachment<?>> attachments) {
         this.election = election;
         this.attachments = attachments;
     }
 
     /** Passes the members that the kernel has from now on to the network and the attached kernels. */
     void changed(ElectionNotice.MembersChanged change) {
-        NodeId self = election.config().self();
+        NodeId self = election.config.self();
         Configuration configuration = change.configuration();
         Map<NodeId, Address> peers = new TreeMap<>();
         configuration.members().forEach(each -> peers.put(each.id(), Address.parse(each.address())));
         boolean isMember = peers.remove(self) != null;
         Roster roster = configuration.roster(self);
-        List<String> overrides =
-                StoredMembers.overrides(configured(election.config().roster().member(self)), configuration.members());
+        List<String> overrides = StoredMembers.overrides(
+                configured(election.config, election.config.roster().member(self)), configuration.members());
         if (!overrides.equals(warnings)) {
             warnings = overrides;
             overrides.forEach(line -> LOG.warn("{}: {}", self, line));
@@ -60,24 +60,29 @@ final class ElectionMembers implements MemberService.Host {
     /** The members that this node knows, without their addresses. */
     Roster roster() {
         Configuration known = changed;
-        return known == null
-                ? election.config().roster()
-                : known.roster(election.config().self());
+        return known == null ? election.config.roster() : known.roster(election.config.self());
     }
 
     @Override
     public List<Member> members() {
         Configuration known = changed;
-        return known != null
-                ? known.members()
-                : election.config().roster().members().stream()
-                        .map(this::configured)
-                        .toList();
+        return known != null ? known.members() : configured(election.config);
     }
 
-    private Member configured(Roster.Member member) {
-        String address = election.config().addresses().get(member.id());
-        return new Member(member.id(), member.role(), member.priority(), address, 0);
+    /** Returns the members that the settings name. */
+    static List<Member> configured(ElectionConfig config) {
+        return config.roster().members().stream()
+                .map(member -> configured(config, member))
+                .toList();
+    }
+
+    private static Member configured(ElectionConfig config, Roster.Member member) {
+        return new Member(
+                member.id(),
+                member.role(),
+                member.priority(),
+                config.addresses().get(member.id()),
+                0);
     }
 
     @Override
@@ -88,7 +93,7 @@ final class ElectionMembers implements MemberService.Host {
                         + " nodes, and start them with other peers");
             }
         }
-        return election.config().data().isEmpty()
+        return election.config.data().isEmpty()
                 ? Optional.of("nodes without a data directory forget their members: restart them with other peers")
                 : Optional.empty();
     }
@@ -103,6 +108,6 @@ final class ElectionMembers implements MemberService.Host {
 
     @Override
     public void ask(ElectionAsk ask) {
-        election.host().requestNow(ask);
+        election.ask(ask);
     }
 }

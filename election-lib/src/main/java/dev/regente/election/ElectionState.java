@@ -3,13 +3,13 @@ package dev.regente.election;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
+import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.runtime.CallbackThread;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -22,60 +22,51 @@ final class ElectionState {
     private static final long NO_TOKEN = -1;
     private static final Leadership NOBODY = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
-    private volatile NodeId self;
     private final Callbacks callbacks;
-    private final CallbackQueue callbackThread;
     private final BiConsumer<Lead, Duration> giveUp;
-    private volatile @Nullable Own ownLead;
-    private volatile Leadership leadership = NOBODY;
-    /** Notified when {@link #ownLead} or {@link #leadership} changes, for {@link #awaitLeader}. */
+    /** Notified when {@link #ownLead}, {@link #leadership} or {@link #leftReason} changes, for {@link #awaitLeader}. */
     private final Object changed = new Object();
 
+    private volatile NodeId self;
+    private volatile CallbackThread thread;
+    private volatile @Nullable Own ownLead;
+    private volatile Leadership leadership = NOBODY;
     private volatile @Nullable String stopped;
-    private volatile @Nullable DatedExplanation lastExplanation;
-    /** Why no request is answered any more, or null. */
-    private volatile @Nullable String closedReason;
-    /** The hand-off request of the application that the kernel handles at this moment, or null. */
-    private @Nullable CompletableFuture<HandOffResult> pendingHandOff;
-    /** Completes {@link #pendingHandOff}. */
-    private @Nullable Executor handOffExecutor;
-    /** The lead that was announced and has not ended. */
-    private @Nullable Lead announcedLead;
+    /** Why this node takes no part any more, or null. It then knows no leader, whatever its kernel still publishes. */
+    private volatile @Nullable String leftReason;
+    /** Whether {@code close()} has returned. */
+    private volatile boolean dropsCallbacks;
+
+    // on the loop
+    private @Nullable DatedExplanation lastExplanation;
+    private @Nullable HandOffResult lastHandOff;
+    /** The lead whose {@code onElected} was queued, and whose {@code onRevoked} was not. */
+    private volatile @Nullable Lead announcedLead;
 
     private long announcedNanos;
     /** Queues {@code onRevoked} for the announced lead, without memory; null if there is none, or it was queued. */
     private @Nullable Runnable revokeAfterFailure;
-
     /** The token whose event {@code ELECTED} was published, and {@code REVOKED} was not; {@link #NO_TOKEN} if there is none. */
     private long publishedToken = NO_TOKEN;
 
-    /** Where callbacks of the application wait for their thread. */
-    @FunctionalInterface
-    interface CallbackQueue {
-        /** Queues a callback, which has this name in the log. */
-        void add(String name, Runnable callback);
+    // on the callback thread
+    /** The lead whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
+    private volatile @Nullable Lead toldLead;
 
-        /** Returns a task that queues this callback without memory. It runs once at most. */
-        default Runnable prepare(String name, Runnable callback) {
-            return () -> add(name, callback);
-        }
-    }
+    private boolean owesRevokedEvent;
 
     /** The lead of this node and the matching {@link #leadership}, in one object so that both are read together. */
     private record Own(Lead lead, Leadership leadership) {}
 
-    /**
-     * Creates the state of an election that has not started.
-     *
-     * @param callbackThread runs callbacks, which have names for the log, in order
-     * @param giveUp ends a lead whose {@code onElected} failed, with the time for which this node is then no candidate
-     */
-    ElectionState(NodeId self, Callbacks callbacks, CallbackQueue callbackThread, BiConsumer<Lead, Duration> giveUp) {
-        this.self = self;
+    private record DatedExplanation(Explanation explanation, long nanos) {}
+
+    /** @param giveUp ends a lead whose {@code onElected} failed, with the time for which this node is then no candidate */
+    ElectionState(Callbacks callbacks, BiConsumer<Lead, Duration> giveUp) {
         this.callbacks = callbacks;
-        this.callbackThread = callbackThread;
         this.giveUp = giveUp;
     }
+
+    // --- on any thread
 
     @Nullable
     Lead validLead() {
@@ -90,16 +81,16 @@ final class ElectionState {
             return current.leadership();
         }
         Leadership known = leadership;
-        return known.self() ? NOBODY : known;
+        return known.self() || hasLeft() ? NOBODY : known;
     }
 
     /** Waits until a leader is known, the time is over, or the node has stopped. */
     Leadership awaitLeader(Duration atMost) throws InterruptedException {
-        long end = NanoClock.nanos() + atMost.toNanos();
+        long end = NanoClock.nanos() + Durations.nanos(atMost);
         synchronized (changed) {
             Leadership now = leadership();
             long left = end - NanoClock.nanos();
-            while (now.leader().isEmpty() && closedReason == null && left > 0) {
+            while (now.leader().isEmpty() && !hasLeft() && left > 0) {
                 TimeUnit.NANOSECONDS.timedWait(changed, left);
                 now = leadership();
                 left = end - NanoClock.nanos();
@@ -108,34 +99,41 @@ final class ElectionState {
         }
     }
 
-    /** Sets the number of this node, which a register gives at the start. */
-    void setSelf(NodeId id) {
-        self = id;
-    }
-
-    /** Forgets the end, for a new node. */
-    void reopen() {
-        closedReason = null;
-        stopped = null;
+    /** Takes part in a new generation, whose loop has not started. */
+    void join(NodeId number, CallbackThread callbackThread) {
+        self = number;
+        thread = callbackThread;
+        ownLead = null;
+        leadership = NOBODY;
         lastExplanation = null;
+        stopped = null;
+        leftReason = null;
     }
 
-    private void notifyWaiters() {
+    /** Ends the lead and all waits at once, without the event loop, which the application may have blocked. */
+    void leave(String reason) {
         synchronized (changed) {
+            leftReason = leftReason == null ? reason : leftReason;
+            Own current = ownLead;
+            if (current != null) {
+                current.lead().end();
+            }
             changed.notifyAll();
         }
     }
 
-    /** An explanation of the kernel, and the time at which it was given. */
-    private record DatedExplanation(Explanation explanation, long nanos) {}
+    boolean hasLeft() {
+        return leftReason != null;
+    }
 
-    /** Adds the last explanation of the kernel: mostly the reason why there is no leader yet. */
-    Explanation withLastExplanation(Explanation state, long nowNanos) {
-        DatedExplanation last = lastExplanation;
-        return last == null
-                ? state
-                : state.with("lately", "(" + last.explanation() + ")")
-                        .with("latelyMillisAgo", Math.max(0, (nowNanos - last.nanos()) / 1_000_000));
+    /** From now on the application hears only of the end of a lead whose beginning it has heard of. */
+    void dropCallbacks() {
+        dropsCallbacks = true;
+    }
+
+    /** Whether an {@code onElected} has not begun, or an {@code onRevoked} has not returned. */
+    boolean isApplicationBehind() {
+        return toldLead != announcedLead;
     }
 
     /** Why the node stopped by itself, or null. */
@@ -156,13 +154,46 @@ final class ElectionState {
         return announcedLead == lead;
     }
 
-    /** Handles a notice of the kernel. Returns its event, or null if there is none. */
+    /** Adds the last explanation of the kernel: mostly the reason why there is no leader yet. */
+    Explanation withLastExplanation(Explanation state, long nowNanos) {
+        DatedExplanation last = lastExplanation;
+        return last == null
+                ? state
+                : state.with("lately", "(" + last.explanation() + ")")
+                        .with("latelyMillisAgo", Math.max(0, (nowNanos - last.nanos()) / 1_000_000));
+    }
+
+    void started(long nanos) {
+        callbacks.metrics.electionBegan("start");
+        publish(ElectionEvent.Kind.STARTED, 0, "", nanos);
+    }
+
+    /** Begins or extends a lead. Returns false if the application has seen it run out, so that the kernel must end it. */
+    boolean extend(long token, long untilNanos) {
+        Own current = ownLead;
+        if (current != null && current.lead().tokenOrZero() == token) {
+            return current.lead().extend(untilNanos) || hasLeft();
+        }
+        begin(token, untilNanos);
+        return true;
+    }
+
+    private Lead begin(long token, long untilNanos) {
+        Lead lead = new Lead(token, untilNanos);
+        Own own = new Own(lead, new Leadership(Optional.of(self), token, true, false, Instant.now()));
+        synchronized (changed) {
+            if (hasLeft()) {
+                lead.end();
+            }
+            ownLead = own;
+            changed.notifyAll();
+        }
+        return lead;
+    }
+
+    /** Handles any other notice of the kernel. Returns its event, or null if there is none. */
     @Nullable
     ElectionEvent published(Notice notice, long nanos) {
-        if (notice instanceof ElectionNotice.LeadUntil it) {
-            leadUntil(it.token(), it.untilNanos());
-            return null;
-        }
         ElectionEvent event = ElectionEvent.of(notice, self, nanos, System.currentTimeMillis());
         if (notice instanceof ElectionNotice.Elected it) {
             elected(it.token(), nanos);
@@ -171,23 +202,65 @@ final class ElectionState {
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {
             leaderChanged(it, event);
         } else if (notice instanceof ElectionNotice.HandOffEnded it) {
-            handOffEnded(new HandOffResult(it.done(), it.target(), it.reason()));
+            lastHandOff = new HandOffResult(it.done(), it.target(), it.reason());
         }
         if (event != null) {
             publish(event);
-            if (notice instanceof ElectionNotice.Elected it) {
-                publishedToken = it.token();
-            } else if (notice instanceof ElectionNotice.Revoked) {
-                publishedToken = NO_TOKEN;
-            }
         }
         return event;
     }
 
-    /** Stores an explanation of the kernel and passes it to the listeners. On the callback thread. */
+    private void elected(long token, long nanos) {
+        Own current = ownLead;
+        // kernels publish the end of a lead first; without one it is over already
+        Lead lead = current != null && current.lead().tokenOrZero() == token ? current.lead() : begin(token, nanos);
+        Runnable revoke = thread.prepare("onRevoked", revocation(lead, RevokeReason.BROKEN));
+        callbacks.metrics.elected(token);
+        call("onElected", counted("onElected", () -> {
+            toldLead = lead;
+            callbacks.callElected(lead, giveUp);
+        }));
+        // after the call, which may find no memory: onRevoked must follow it exactly if it was queued
+        announcedLead = lead;
+        announcedNanos = nanos;
+        revokeAfterFailure = revoke;
+    }
+
+    private void revoked(RevokeReason reason, long nanos) {
+        Lead ended = announcedLead;
+        if (ended == null) {
+            return;
+        }
+        ended.end();
+        callbacks.metrics.revoked(reason, nanos - announcedNanos);
+        if (ownLead != null && ownLead.lead() == ended) {
+            ownLead = null;
+        }
+        thread.add("onRevoked", revocation(ended, reason));
+        announcedLead = null;
+        revokeAfterFailure = null;
+    }
+
+    private void leaderChanged(ElectionNotice.LeaderChanged change, ElectionEvent event) {
+        Leadership now = new Leadership(
+                Optional.ofNullable(change.leader()),
+                change.term(),
+                self.equals(change.leader()),
+                change.hearsay(),
+                Instant.ofEpochMilli(event.wallMillis()));
+        synchronized (changed) {
+            leadership = now;
+            changed.notifyAll();
+        }
+        if (change.leader() == null) {
+            callbacks.metrics.electionBegan(change.reason());
+        }
+        call("onLeaderChanged", counted("onLeaderChanged", () -> callbacks.leaderChanged.accept(now)));
+    }
+
     void explained(Explanation explanation, long nanos) {
         lastExplanation = new DatedExplanation(explanation, nanos);
-        callbacks.listener.accept(new ElectionEvent(
+        ElectionEvent event = new ElectionEvent(
                 ElectionEvent.Kind.EXPLAIN,
                 self,
                 0,
@@ -195,54 +268,87 @@ final class ElectionState {
                 explanation.key(),
                 explanation,
                 nanos,
-                System.currentTimeMillis()));
+                System.currentTimeMillis());
+        callIfIdle("listener", () -> callbacks.listener.accept(event));
     }
 
-    void started(long nanos) {
-        callbacks.metrics.electionBegan("start");
-        publish(ElectionEvent.Kind.STARTED, 0, "", nanos);
+    /** Returns the result of a leadership transfer, which the kernel decides during {@code ask}. */
+    HandOffResult handOff(@Nullable NodeId target, Runnable ask) {
+        String left = leftReason;
+        lastHandOff = new HandOffResult(false, target, left == null ? "not-answered" : left);
+        if (left == null) {
+            ask.run();
+        }
+        return lastHandOff;
     }
 
     /** Ends the lead at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
     void suspend() {
-        long now = NanoClock.nanos();
         Own current = ownLead;
         if (current != null) {
-            current.lead().setEnd(now);
+            current.lead().end();
             ownLead = null;
         }
         leadership = NOBODY;
-        if (announcedLead != null) {
-            announcedLead.setEnd(now);
-            Runnable queueCallback = revokeAfterFailure;
-            revokeAfterFailure = null;
-            if (queueCallback != null) {
-                queueCallback.run();
-            }
+        Runnable queueCallback = revokeAfterFailure;
+        revokeAfterFailure = null;
+        if (queueCallback != null) {
+            queueCallback.run();
         }
     }
 
     /**
      * Ends the lead, because the node has stopped by itself. May be called again if it has failed.
      *
-     * @param startsAgain whether another node will take its place
+     * @param startsAgain whether another generation follows
      */
     void broken(String reason, boolean startsAgain, long nanos) {
         suspend();
         stopped = startsAgain ? reason + "; it starts again" : reason;
         if (publishedToken != NO_TOKEN) {
             publish(ElectionEvent.Kind.REVOKED, publishedToken, ElectionEvent.word(RevokeReason.BROKEN), nanos);
-            publishedToken = NO_TOKEN;
         }
         if (announcedLead != null) {
             callbacks.metrics.revoked(RevokeReason.BROKEN, nanos - announcedNanos);
             announcedLead = null;
         }
-        notifyWaiters();
         if (!startsAgain) {
-            closed("stopped");
+            leave("stopped");
             publish(ElectionEvent.Kind.HALTED, 0, reason, nanos);
         }
+    }
+
+    // --- callbacks
+
+    /** Queues a callback, which has this name in the log. */
+    void call(String name, Runnable callback) {
+        thread.add(name, unlessDropped(callback));
+    }
+
+    /** Queues a callback, or drops it if many are queued. */
+    void callIfIdle(String name, Runnable callback) {
+        thread.addOptional(name, unlessDropped(callback));
+    }
+
+    private Runnable unlessDropped(Runnable callback) {
+        return () -> {
+            if (!dropsCallbacks) {
+                callback.run();
+            }
+        };
+    }
+
+    private Runnable revocation(Lead lead, RevokeReason reason) {
+        Runnable call = counted("onRevoked", callbacks.revocation(lead, reason));
+        return () -> {
+            try {
+                if (toldLead == lead) {
+                    call.run();
+                }
+            } finally {
+                toldLead = null;
+            }
+        };
     }
 
     private void publish(ElectionEvent.Kind kind, long term, String reason, long nanos) {
@@ -250,11 +356,17 @@ final class ElectionState {
     }
 
     private void publish(ElectionEvent event) {
-        call("listener", () -> callbacks.listener.accept(event));
-    }
-
-    private void call(String name, Runnable callback) {
-        callbackThread.add(name, counted(name, callback));
+        boolean begins = event.kind() == ElectionEvent.Kind.ELECTED;
+        boolean ends = event.kind() == ElectionEvent.Kind.REVOKED;
+        thread.add("listener", counted("listener", () -> {
+            if (ends ? owesRevokedEvent : !dropsCallbacks) {
+                owesRevokedEvent = begins || (owesRevokedEvent && !ends);
+                callbacks.listener.accept(event);
+            }
+        }));
+        if (begins || ends) {
+            publishedToken = begins ? event.term() : NO_TOKEN;
+        }
     }
 
     /** Adds the count of failures to a callback. */
@@ -267,105 +379,5 @@ final class ElectionState {
                 throw e;
             }
         };
-    }
-
-    /** Ends the election on this node: no request is answered any more, and no leader is known. */
-    void closed(String reason) {
-        closedReason = reason;
-        ownLead = null;
-        leadership = NOBODY;
-        notifyWaiters();
-    }
-
-    /**
-     * Asks for a hand-off.
-     *
-     * @param executor completes the answer
-     * @param ask lets the kernel handle the request, and so end the hand-off, before it returns
-     */
-    void handOff(NodeId target, CompletableFuture<HandOffResult> answer, Executor executor, Runnable ask) {
-        pendingHandOff = answer;
-        handOffExecutor = executor;
-        try {
-            if (closedReason == null) {
-                // not after the end: a new election may have this name by then, and would get the request
-                ask.run();
-            }
-        } finally {
-            if (pendingHandOff != null) {
-                pendingHandOff = null;
-                // completed here and not on the callback thread, which may have ended
-                answer.complete(new HandOffResult(false, target, closedReason == null ? "not-answered" : closedReason));
-            }
-        }
-    }
-
-    private void leadUntil(long token, long untilNanos) {
-        Own current = ownLead;
-        if (current != null && current.lead().tokenOrZero() == token) {
-            current.lead().setEnd(untilNanos);
-        } else {
-            setOwnLead(new Lead(token, untilNanos));
-        }
-    }
-
-    private Lead setOwnLead(Lead lead) {
-        ownLead = new Own(lead, new Leadership(Optional.of(self), lead.tokenOrZero(), true, false, Instant.now()));
-        notifyWaiters();
-        return lead;
-    }
-
-    private void elected(long token, long nanos) {
-        Own current = ownLead;
-        // a new lead has no end time yet: it becomes valid with the next LeadUntil
-        Lead news = current == null || current.lead().tokenOrZero() != token
-                ? setOwnLead(new Lead(token, nanos))
-                : current.lead();
-        Runnable revoke = callbackThread.prepare(
-                "onRevoked", counted("onRevoked", callbacks.revocation(news, RevokeReason.BROKEN)));
-        callbacks.metrics.elected(token);
-        call("onElected", () -> callbacks.callElected(news, giveUp));
-        // after the call, which may find no memory: onRevoked must follow it exactly if it was queued
-        announcedLead = news;
-        announcedNanos = nanos;
-        revokeAfterFailure = revoke;
-    }
-
-    private void revoked(RevokeReason reason, long nanos) {
-        Lead ended = announcedLead;
-        if (ended == null) {
-            return;
-        }
-        ended.setEnd(nanos);
-        callbacks.metrics.revoked(reason, nanos - announcedNanos);
-        if (ownLead != null && ownLead.lead() == ended) {
-            ownLead = null;
-        }
-        call("onRevoked", callbacks.revocation(ended, reason));
-        announcedLead = null;
-        revokeAfterFailure = null;
-    }
-
-    private void leaderChanged(ElectionNotice.LeaderChanged change, ElectionEvent event) {
-        Leadership now = new Leadership(
-                Optional.ofNullable(change.leader()),
-                change.term(),
-                self.equals(change.leader()),
-                change.hearsay(),
-                Instant.ofEpochMilli(event.wallMillis()));
-        leadership = now;
-        notifyWaiters();
-        if (change.leader() == null) {
-            callbacks.metrics.electionBegan(change.reason());
-        }
-        call("onLeaderChanged", () -> callbacks.leaderChanged.accept(now));
-    }
-
-    private void handOffEnded(HandOffResult result) {
-        CompletableFuture<HandOffResult> waiting = pendingHandOff;
-        pendingHandOff = null;
-        if (waiting != null) {
-            handOffExecutor.execute(() -> waiting.complete(result));
-        }
     }
 }

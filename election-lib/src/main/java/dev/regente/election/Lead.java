@@ -3,12 +3,13 @@ package dev.regente.election;
 import dev.regente.election.loop.NanoClock;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The time in which this node leads with one fencing token. Thread-safe. All results are computed when a method is called: they
- * are right even directly after a pause of the process.
+ * are right even directly after a pause of the process. Once any thread has seen that a lead is over, it stays over.
  */
 public final class Lead {
     private static final long MILLI = 1_000_000L;
@@ -19,14 +20,20 @@ public final class Lead {
     /** Whether the lead is valid, if it was created by {@link #of}; else null. */
     private final @Nullable BooleanSupplier validity;
 
-    private volatile long endNanos;
-    /** The lead's end by the wall clock, which goes on while a machine is suspended. The monotonic clock may stand still then. */
-    private volatile long endWallMillis;
+    /** Null once the lead is over for good. */
+    private final AtomicReference<@Nullable End> end = new AtomicReference<>();
+
+    /** The end by both clocks: the monotonic one may stand still while a machine is suspended. */
+    private record End(long nanos, long wallMillis) {
+        static End at(long nanos) {
+            return new End(nanos, NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI);
+        }
+    }
 
     Lead(long token, long untilNanos) {
         this.token = token;
         this.validity = null;
-        setEnd(untilNanos);
+        end.set(End.at(untilNanos));
     }
 
     private Lead(long token, BooleanSupplier lasts) {
@@ -67,18 +74,27 @@ public final class Lead {
 
     /** Whether the lead is valid at this moment. Only a hint at {@link Safety#TOKENS}; guaranteed at {@link Safety#LEASED}. */
     public boolean isValid() {
-        if (validity != null) {
-            return validity.getAsBoolean();
-        }
-        return NanoClock.nanos() - endNanos < 0 && NanoClock.wallMillis() < endWallMillis;
+        return remainingNanos() > 0;
     }
 
     /** Returns how long the lead lasts unless extended: zero once it is over, one second for a valid lead of {@link #of}. */
     public Duration remaining() {
+        return Duration.ofNanos(remainingNanos());
+    }
+
+    private long remainingNanos() {
         if (validity != null) {
-            return validity.getAsBoolean() ? Duration.ofSeconds(1) : Duration.ZERO;
+            return validity.getAsBoolean() ? 1_000 * MILLI : 0;
         }
-        return Duration.ofNanos(Math.max(0, endNanos - NanoClock.nanos()));
+        for (End known = end.get(); known != null; known = end.get()) {
+            long left = known.nanos() - NanoClock.nanos();
+            if (left > 0 && NanoClock.wallMillis() < known.wallMillis()) {
+                return left;
+            }
+            // either this or a concurrent extension wins
+            end.compareAndSet(known, null);
+        }
+        return 0;
     }
 
     /**
@@ -97,9 +113,15 @@ public final class Lead {
         return token;
     }
 
-    void setEnd(long nanos) {
-        endWallMillis = NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI;
-        endNanos = nanos;
+    /** Moves the end. Returns false if the lead is over for good. Called by one thread. */
+    boolean extend(long nanos) {
+        End known = end.get();
+        return known != null && end.compareAndSet(known, End.at(nanos));
+    }
+
+    /** Ends the lead for good. Allocates nothing. */
+    void end() {
+        end.set(null);
     }
 
     @Override

@@ -111,7 +111,7 @@ public final class Members {
      * never changed: then they are those of the node's settings.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
-        Path file = data.resolve(Election.TERM_STORE + ".record");
+        Path file = data.resolve(Participant.TERM_STORE + ".record");
         List<Value> records = Files.exists(file) ? RecordStore.peek(file) : List.of();
         return records.stream()
                 .map(TermRecord::fromValue)

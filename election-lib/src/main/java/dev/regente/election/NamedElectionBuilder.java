@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 
 /** Builds this node's part in one election of an {@link ElectionNode}. Everything has a default. Not thread-safe. */
 public final class NamedElectionBuilder {
-    private final ElectionNode node;
+    private final Node node;
     private final String name;
     private final Callbacks callbacks = new Callbacks();
     private int priority;
     private Preemption preemption;
     private boolean asksBeforeHandOff;
 
-    NamedElectionBuilder(ElectionNode node, String name) {
+    NamedElectionBuilder(Node node, String name) {
         this.node = node;
         this.name = name;
         ElectionConfig config = node.config();
@@ -134,6 +134,7 @@ public final class NamedElectionBuilder {
      * @throws IllegalStateException if the node does not run, has this election open already, or has too many
      */
     public Election open() {
-        return node.open(name, node.config().named(priority, preemption, asksBeforeHandOff), callbacks.copy());
+        ElectionConfig config = node.config().named(priority, preemption, asksBeforeHandOff);
+        return node.open(new Participant(name, config, callbacks.copy(), List.of()));
     }
 }

@@ -1,213 +1,106 @@
 package dev.regente.election;
 
-import dev.regente.election.kernel.Event;
-import dev.regente.election.kernel.Explanation;
-import dev.regente.election.kernel.Host;
-import dev.regente.election.kernel.Kernel;
-import dev.regente.election.kernel.MalformedMessage;
-import dev.regente.election.kernel.NodeId;
-import dev.regente.election.kernel.Notice;
-import dev.regente.election.kernel.Restored;
-import dev.regente.election.kernel.Value;
-import dev.regente.election.protocol.ElectionAsk;
-import dev.regente.election.protocol.ElectionMessage;
-import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.Waits;
+import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.wire.ElectionCodec;
-import java.util.ArrayDeque;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Queue;
-import java.util.TreeMap;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Warms up the code of a fail-over, which a JVM runs several times slower at first. Three kernels in this object elect one leader after
- * the other, in virtual time and without sockets and files.
+ * Warms up the JVM for the first real failover: three nodes in this process elect one leader after the other over loopback. They store
+ * nothing, and do not appear in the log. This also initializes the classes of a failover while there is memory: a class whose
+ * initialization fails can never be used again.
  */
 final class WarmUp {
     private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
     private static final int NODES = 3;
-    /** Needs about 40 ms of processor time. More made no fail-over faster. */
-    private static final int EVENTS = 500;
+    private static final Duration AUTOMATIC = Duration.ofMillis(150);
+    /** The longest wait for the first leader, and of a caller in addition to the time that it gave. */
+    private static final long GRACE_MILLIS = 2_000;
     /** Once is enough for a process. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
-    private final List<Node> nodes = new ArrayList<>();
-    private final Queue<Runnable> events = new ArrayDeque<>();
-    private final ElectionCodec codec = new ElectionCodec();
-    private final boolean handsOver;
-    private long now;
-    /** The node that was elected last, until {@link #run} has seen it. */
-    private Node elected;
+    private final long nanos;
+    private final BooleanSupplier isWanted;
+    private final AtomicInteger leads = new AtomicInteger();
 
-    WarmUp(ElectionConfig like) {
-        handsOver = like.safety() != Safety.CLASSIC;
-        for (int i = 1; i <= NODES; i++) {
-            Election election = Election.builder(MeshConfig.REHEARSAL)
-                    .node(i)
-                    .peers("1=127.0.0.1:1,2=127.0.0.1:2,3=127.0.0.1:3")
-                    .volatileData()
-                    .algorithm(like.algorithm())
-                    .safety(like.safety())
-                    .build();
-            nodes.add(new Node(election.config()));
+    WarmUp(Duration duration, BooleanSupplier isWanted) {
+        this.nanos = Durations.nanos(duration);
+        this.isWanted = isWanted;
+    }
+
+    /** Warms up in the background while this node runs, unless the process has done so. A lease store's failover waits for the store. */
+    static void beginOnce(ElectionConfig like, Node node) {
+        if (like.leaseStore() == null && !BEGUN.getAndSet(true)) {
+            Waits.inBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, node::isRunning).run(like.algorithm()));
         }
     }
 
-    /** Prevents a warm-up that is not needed any more. */
-    static void skip() {
+    /** Runs each algorithm for about this long, and returns the number of leads. On a busy machine the caller does not wait for the end. */
+    static int runNow(Duration duration) {
         BEGUN.set(true);
+        CompletableFuture<Void> over = new CompletableFuture<>();
+        WarmUp warmUp = new WarmUp(duration, () -> !over.isDone());
+        List<Algorithm> algorithms = List.of(Algorithm.values());
+        Waits.inBackground("regente-warm-up", () -> {
+            algorithms.forEach(warmUp::run);
+            over.complete(null);
+        });
+        Waits.await(over, GRACE_MILLIS + algorithms.size() * TimeUnit.NANOSECONDS.toMillis(warmUp.nanos));
+        over.complete(null);
+        return warmUp.leads.get();
     }
 
-    /** Warms up in a thread of its own, unless this process has done so. */
-    static void begin(ElectionConfig like) {
-        if (like.leaseStore() == null && !like.cluster().equals(MeshConfig.REHEARSAL) && !BEGUN.getAndSet(true)) {
-            Thread thread = new Thread(
-                    () -> {
-                        try {
-                            int leads = new WarmUp(like).run();
-                            LOG.debug("warmed up with {} elections", leads);
-                        } catch (RuntimeException | Error e) {
-                            LOG.debug("could not warm up", e); // the first fail-over takes longer then
-                        }
-                    },
-                    "regente-warm-up");
-            thread.setDaemon(true);
-            thread.start();
-        }
-    }
-
-    /** Ends each lead: cuts the leader's connections until there is another one, or lets it hand over. Returns the number of leads. */
-    int run() {
-        for (Node node : nodes) {
-            node.deliver(new Event.Started<>(Restored.NOTHING, node.self.number()));
-        }
-        Node isolated = nodes.get(0);
-        isolated.connected = false;
-        setConnected(isolated, true);
-        int leads = 0;
-        for (int i = 0; i < EVENTS; i++) {
-            Runnable event = events.poll();
-            if (event != null) {
-                event.run();
-            } else {
-                nodes.stream().min(Comparator.comparingLong(Node::nextTimer)).ifPresent(Node::fireTimer);
+    /** Isolates each leader, and reconnects it once there is another. Returns the number of leads so far. */
+    int run(Algorithm algorithm) {
+        List<Election> nodes = new ArrayList<>();
+        BlockingQueue<Integer> elected = new LinkedBlockingQueue<>();
+        try {
+            String peers = LoopbackPorts.peers(NODES);
+            for (int i = 0; i < NODES && isWanted.getAsBoolean(); i++) {
+                int index = i;
+                nodes.add(Election.builder(MeshConfig.WARM_UP)
+                        .node(index + 1)
+                        .peers(peers)
+                        .volatileData()
+                        .algorithm(algorithm)
+                        .safety(Safety.TOKENS)
+                        .heartbeat(Duration.ofMillis(30))
+                        .timeout(Duration.ofMillis(150))
+                        .withoutWarmUp()
+                        .onElected(lead -> elected.add(index))
+                        .build()
+                        .start());
             }
-            if (elected != null) {
-                Node leader = elected;
-                elected = null;
-                if (leads++ % 2 == 1 && handsOver) {
-                    leader.deliver(new Event.Asked<>(new ElectionAsk.HandOff(null)));
-                } else {
-                    setConnected(isolated, true);
-                    isolated = leader;
-                    setConnected(isolated, false);
+            Integer leader = nodes.size() < NODES ? null : elected.poll(GRACE_MILLIS, TimeUnit.MILLISECONDS);
+            long end = NanoClock.nanos() + nanos;
+            while (leader != null && isWanted.getAsBoolean()) {
+                leads.incrementAndGet();
+                for (Election node : nodes) {
+                    node.control().isolate(node == nodes.get(leader));
                 }
+                leader = end - NanoClock.nanos() < 0
+                        ? null
+                        : elected.poll(end - NanoClock.nanos(), TimeUnit.NANOSECONDS);
             }
+        } catch (IOException | ElectionStartException | InterruptedException e) {
+            LOG.debug("could not warm up, so that the first failover takes longer", e);
+        } finally {
+            nodes.forEach(Election::close);
         }
-        return leads;
-    }
-
-    private void setConnected(Node node, boolean connected) {
-        for (Node other : nodes) {
-            if (node.connected != connected && other != node) {
-                node.deliver(connected ? new Event.LinkUp<>(other.self) : new Event.LinkDown<>(other.self));
-                other.deliver(connected ? new Event.LinkUp<>(node.self) : new Event.LinkDown<>(node.self));
-            }
-        }
-        node.connected = connected;
-    }
-
-    /** A kernel with its timers. */
-    private final class Node implements Host<ElectionMessage> {
-        final NodeId self;
-        private final Kernel<ElectionMessage> kernel;
-        private final ElectionState state;
-        private final Map<String, Long> timers = new TreeMap<>();
-        private boolean connected = true;
-        private long tickets;
-
-        Node(ElectionConfig config) {
-            self = config.self();
-            kernel = config.kernel();
-            state = new ElectionState(self, new Callbacks(), (name, callback) -> callback.run(), (lead, pause) -> {});
-        }
-
-        void deliver(Event<ElectionMessage> event) {
-            events.add(() -> kernel.on(event, this));
-        }
-
-        long nextTimer() {
-            return timers.values().stream().mapToLong(each -> each).min().orElse(Long.MAX_VALUE);
-        }
-
-        void fireTimer() {
-            long due = nextTimer();
-            now = Math.max(now, due);
-            timers.entrySet().stream()
-                    .filter(each -> each.getValue() == due)
-                    .findFirst()
-                    .ifPresent(each -> {
-                        timers.remove(each.getKey());
-                        deliver(new Event.TimerFired<>(each.getKey()));
-                    });
-        }
-
-        @Override
-        public long now() {
-            return now;
-        }
-
-        @Override
-        public void send(NodeId to, ElectionMessage message) {
-            Node receiver = nodes.get(to.number() - 1);
-            if (connected && receiver.connected) {
-                try {
-                    receiver.deliver(new Event.Received<>(self, codec.decode(codec.encode(message))));
-                } catch (MalformedMessage e) {
-                    throw new IllegalStateException(e);
-                }
-            }
-        }
-
-        @Override
-        public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
-            // each node waits another part of the time, or all would try at once for ever
-            timers.put(timer, now + atLeastNanos + (atMostNanos - atLeastNanos) / NODES * self.number());
-        }
-
-        @Override
-        public void stopTimer(String timer) {
-            timers.remove(timer);
-        }
-
-        @Override
-        public long persist(String store, Value record) {
-            deliver(new Event.Durable<>(++tickets));
-            return tickets;
-        }
-
-        @Override
-        public int choose(String label, int n) {
-            return self.number() % n;
-        }
-
-        @Override
-        public void publish(Notice notice) {
-            state.published(notice, now);
-            if (notice instanceof ElectionNotice.Elected && connected) {
-                elected = this;
-            }
-        }
-
-        @Override
-        public void explain(Explanation explanation) {
-            state.explained(explanation, now);
-        }
+        return leads.get();
     }
 }

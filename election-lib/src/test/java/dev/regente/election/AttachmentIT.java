@@ -260,6 +260,7 @@ class AttachmentIT {
         Attachment<Long> counter = counter(2, new ArrayList<>());
         try (Election alone = nodeBuilder(1, LoopbackPorts.peers(1))
                 .attach(counter)
+                .timeout(Duration.ofMinutes(5)) // the flood of requests must not let the lease run out
                 .onElected(lead -> {
                     calls.add("elected");
                     try {
@@ -282,7 +283,7 @@ class AttachmentIT {
                     () -> "the end of the node");
             assertThat(alone.isLeader()).isFalse();
             hangs.countDown();
-            await(() -> calls.contains("revoked BROKEN"), () -> "the end of the lead");
+            await(() -> calls.contains("revoked BROKEN"), () -> "the end of the lead: " + calls);
         } finally {
             hangs.countDown();
         }

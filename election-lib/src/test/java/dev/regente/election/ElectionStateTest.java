@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.runtime.CallbackThread;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.SplittableRandom;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class ElectionStateTest {
     private static final NodeId TARGET = NodeId.of(2);
 
-    private final ElectionState state =
-            new ElectionState(NodeId.of(1), new Callbacks(), (name, work) -> work.run(), (lead, pause) -> {});
-    private final CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
+    private final ElectionState state = new ElectionState(new Callbacks(), (lead, pause) -> {});
+
+    ElectionStateTest() {
+        state.join(NodeId.of(1), new CallbackThread());
+    }
 
     private void publishHandOffEnded(NodeId target, boolean done) {
         state.published(new ElectionNotice.HandOffEnded(target, done, "because"), 1);
@@ -22,23 +26,49 @@ class ElectionStateTest {
 
     @Test
     void handOffThatEndsDuringRequestCompletesIt() {
-        state.handOff(TARGET, answer, Runnable::run, () -> publishHandOffEnded(TARGET, false));
-        assertThat(answer).isCompletedWithValue(new HandOffResult(false, TARGET, "because"));
+        assertThat(state.handOff(TARGET, () -> publishHandOffEnded(TARGET, false)))
+                .isEqualTo(new HandOffResult(false, TARGET, "because"));
     }
 
     @Test
     void handOffRequestedByPeerDoesNotCompleteOwnRequest() {
         publishHandOffEnded(NodeId.of(3), true);
-        state.handOff(TARGET, answer, Runnable::run, () -> {});
-        publishHandOffEnded(NodeId.of(3), true);
-        assertThat(answer).isCompletedWithValue(new HandOffResult(false, TARGET, "not-answered"));
+        assertThat(state.handOff(TARGET, () -> {})).isEqualTo(new HandOffResult(false, TARGET, "not-answered"));
     }
 
     @Test
     void handOffAfterCloseReturnsReason() {
-        state.closed("closed");
-        state.handOff(TARGET, answer, Runnable::run, () -> {});
-        assertThat(answer).isCompletedWithValue(new HandOffResult(false, TARGET, "closed"));
+        state.leave("closed");
+        assertThat(state.handOff(TARGET, () -> {})).isEqualTo(new HandOffResult(false, TARGET, "closed"));
+    }
+
+    /** The loop was paused between the kernel's decision and its notice. */
+    @Test
+    void leadThatWasSeenToBeOverIsNotExtended() {
+        long far = NanoClock.nanos() + 600_000_000_000L;
+        state.extend(7, far);
+        Lead lead = state.validLead();
+        state.extend(7, NanoClock.nanos());
+        assertThat(state.extend(7, far)).as("nobody has seen the end").isTrue();
+        state.extend(7, NanoClock.nanos());
+        assertThat(lead.remaining()).isZero();
+        assertThat(state.extend(7, far)).isFalse();
+        assertThat(lead.isValid()).isFalse();
+    }
+
+    @Test
+    void leadThatBeginsAfterCloseIsNeverValid() {
+        state.leave("closed");
+        state.extend(7, NanoClock.nanos() + 600_000_000_000L);
+        assertThat(state.validLead()).isNull();
+    }
+
+    @Test
+    void extremeTimeoutsDoNotOverflow() throws InterruptedException {
+        assertThat(state.awaitLeader(Duration.ofSeconds(Long.MIN_VALUE)).leader())
+                .isEmpty();
+        state.published(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
+        assertThat(state.awaitLeader(ChronoUnit.FOREVER.getDuration()).leader()).contains(TARGET);
     }
 
     /** It learns of no later leader, so a readiness probe would report ready forever. */
@@ -46,7 +76,7 @@ class ElectionStateTest {
     void closedFollowerReportsNoLeader() {
         state.published(new ElectionNotice.LeaderChanged(TARGET, 7, false, "heard"), 1);
         assertThat(state.leadership().leader()).contains(TARGET);
-        state.closed("closed");
+        state.leave("closed");
         assertThat(state.leadership().leader()).isEmpty();
     }
 
@@ -54,10 +84,10 @@ class ElectionStateTest {
     @Test
     void expiredLeadIsNotReportedAsLeader() {
         NodeId self = NodeId.of(1);
-        state.published(new ElectionNotice.LeadUntil(7, NanoClock.nanos() + 60_000_000_000L), 1);
+        state.extend(7, NanoClock.nanos() + 60_000_000_000L);
         state.published(new ElectionNotice.LeaderChanged(self, 7, false, "heard"), 1);
         assertThat(state.leadership().self()).isTrue();
-        state.published(new ElectionNotice.LeadUntil(7, NanoClock.nanos() - 1), 1);
+        state.extend(7, NanoClock.nanos() - 1);
         assertThat(state.leadership().self()).isFalse();
         assertThat(state.leadership().leader()).isEmpty();
     }
@@ -73,8 +103,8 @@ class ElectionStateTest {
             long far = NanoClock.nanos() + 60_000_000_000L;
             term += random.nextInt(2);
             switch (random.nextInt(7)) {
-                case 0 -> state.published(new ElectionNotice.LeadUntil(term, far), i);
-                case 1 -> state.published(new ElectionNotice.LeadUntil(term, NanoClock.nanos()), i);
+                case 0 -> state.extend(term, far);
+                case 1 -> state.extend(term, NanoClock.nanos());
                 case 2 -> state.published(new ElectionNotice.Elected(term), i);
                 case 3 -> state.published(new ElectionNotice.Revoked(term, ElectionNotice.Reason.QUORUM_LOST), i);
                 case 4 -> state.published(new ElectionNotice.LeaderChanged(self, term, false, "heard"), i);

@@ -1,5 +1,6 @@
 package dev.regente.election.fencing;
 
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryGuard implements FencingGuard {
     /** Fair, so that more and more work of the last leader does not keep the next one out. */
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
+
+    /** Only one thread at a time asks for the write lock, and only if its token is still new: else it would wait for its own token's work. */
+    private final ReentrantLock raising = new ReentrantLock();
 
     private final String resource;
     private volatile long highest;
@@ -48,13 +52,21 @@ public final class MemoryGuard implements FencingGuard {
 
     /** Waits for all work of smaller tokens. */
     private void raiseHighest(long token) {
-        if (token > highest) {
-            lock.writeLock().lock();
-            try {
-                highest = Math.max(highest, token);
-            } finally {
-                lock.writeLock().unlock();
+        if (token <= highest) {
+            return;
+        }
+        raising.lock();
+        try {
+            if (token > highest) {
+                lock.writeLock().lock();
+                try {
+                    highest = token;
+                } finally {
+                    lock.writeLock().unlock();
+                }
             }
+        } finally {
+            raising.unlock();
         }
     }
 

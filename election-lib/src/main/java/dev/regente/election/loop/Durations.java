@@ -9,9 +9,9 @@ public final class Durations {
 
     private Durations() {}
 
-    /** Converts a duration to nanoseconds, at most a hundred years. */
+    /** Converts a duration to nanoseconds, from 0 to a hundred years. */
     public static long nanos(Duration duration) {
-        return (duration.compareTo(HUNDRED_YEARS) > 0 ? HUNDRED_YEARS : duration).toNanos();
+        return duration.isNegative() ? 0 : (duration.compareTo(HUNDRED_YEARS) > 0 ? HUNDRED_YEARS : duration).toNanos();
     }
 
     /** Converts a duration to text without rounding, so that different durations have different texts. */

@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /**
  * A thread that waits for sockets, timers and tasks, and handles one event at a time.
  *
- * <p>After a pause of the process both messages and timers are due. Messages are handled first, so that a node does not suspect
- * peers whose heartbeats have already arrived.
+ * <p>After a pause of the process both messages and timers are due. A timer fires only after the sockets were polled later than its
+ * time, so that a node does not suspect peers whose heartbeats have already arrived.
  */
 public final class EventLoop implements Timers {
     private static final long MILLI = 1_000_000L;
@@ -134,13 +134,15 @@ public final class EventLoop implements Timers {
         }
         // in an interrupted thread, the selector would never block
         Thread.interrupted();
+        // read before the poll: a select that a pause has interrupted returns without a look at the sockets
+        long polledNanos = NanoClock.nanos();
         try {
             select();
         } catch (IOException | ClosedSelectorException e) {
             throw new IllegalStateException("the selector failed: " + e.getMessage(), e);
         }
         runTasks();
-        fireTimers();
+        fireTimers(polledNanos);
         if (reported != null) {
             throw reported;
         }
@@ -184,11 +186,9 @@ public final class EventLoop implements Timers {
         }
     }
 
-    private void fireTimers() {
-        // only the timers that are due now: sockets are handled before the timers that these start
-        long dueNow = NanoClock.nanos();
+    private void fireTimers(long polledNanos) {
         for (LoopTimer first = timers.first();
-                first != null && first.dueNanos() - dueNow <= 0;
+                first != null && first.dueNanos() - polledNanos <= 0;
                 first = timers.first()) {
             runEvent(first::fire);
         }

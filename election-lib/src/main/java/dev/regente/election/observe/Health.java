@@ -7,7 +7,8 @@ import java.util.Set;
 
 /** Health checks of a node, as for {@link ElectionHttp}'s {@code /live} and {@code /ready}. */
 public final class Health {
-    private static final Set<String> NOT_ALIVE = Set.of("stopped", "halted", "not-started", "does-not-answer");
+    private static final Set<String> NOT_ALIVE =
+            Set.of("stopped", "halted", "not-started", "does-not-answer", "callback-stuck");
 
     private Health() {}
 
@@ -20,10 +21,16 @@ public final class Health {
         return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toString()) : Optional.empty();
     }
 
-    /** Returns why this node is not ready: it knows no leader, or has lost its vote. Empty if it is ready. */
+    /** Returns why this node is not ready: it knows no leader, has lost its vote, or a callback is stuck. Empty if it is ready. */
     public static Optional<String> whyNotReady(Election election) {
-        return election.leadership().leader().isEmpty()
-                ? Optional.of("no leader is known")
-                : election.whyMute().map(why -> "this node has no vote: " + why);
+        if (election.leadership().leader().isEmpty()) {
+            return Optional.of("no leader is known");
+        }
+        return election.whyMute()
+                .map(why -> "this node has no vote: " + why)
+                .or(() -> election.explain().details().stream()
+                        .filter(detail -> detail.name().equals("callbackStuck"))
+                        .map(detail -> "a callback is stuck: " + detail.value())
+                        .findFirst());
     }
 }

@@ -2,7 +2,10 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.Waits;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -14,10 +17,10 @@ import org.slf4j.LoggerFactory;
  * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never the protocol.
  * If the queue is overloaded, the node must stop; optional callbacks are dropped long before.
  *
- * <p>The thread survives a failure of its node, so that the application's callbacks stay in order. A callback that was {@linkplain
- * #prepare prepared} needs no memory to be queued and called.
+ * <p>One object serves all generations of a node. Its thread ends when the node has stopped and the queue is empty, and a new one begins
+ * only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be queued and called. Thread-safe.
  */
-final class CallbackThread {
+public final class CallbackThread {
     private static final Logger LOG = LoggerFactory.getLogger(CallbackThread.class);
 
     /** Enough for one failure that queues several callbacks for each election of a node ({@code BundleWriter.MAX_ELECTIONS}). */
@@ -38,70 +41,58 @@ final class CallbackThread {
         }
     }
 
-    /** The newest queued callback, which leads to the older ones. Unbounded, but the node stops if it is too long: see {@link #add}. */
+    /** The newest queued callback, which leads to the older ones. Unbounded, but the node stops if it is too long: see {@link #isOverloaded}. */
     private final AtomicReference<Callback> newest = new AtomicReference<>();
 
     private final AtomicInteger queued = new AtomicInteger();
-    private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final NodeId self;
-    private final LastingThread thread;
+    private volatile NodeId self;
+    /** Null while there is no thread. Changed under the monitor. */
+    private volatile LastingThread thread;
+    /** Whether the node may still queue callbacks. Guarded by the monitor. */
+    private boolean isNeeded;
     /** The callbacks that were taken from the queue, the oldest first. */
     private Callback next;
 
     private volatile String running = "a callback";
+    private volatile boolean isBusy;
+    private volatile long busySinceNanos;
+    /** Whether the log has named the running callback as stuck. */
+    private volatile boolean isReported;
     /** A failure for whose line in the log there was no memory, or null. */
     private Throwable unlogged;
 
     private String unloggedName;
-    private volatile boolean started;
-    private volatile boolean stopped;
 
-    CallbackThread(NodeId self) {
-        this.self = self;
-        this.thread = new LastingThread("regente-" + self + "-listener", this::callNext, this::failed);
-    }
-
-    /** Starts the thread, unless it runs. */
-    void start() {
-        if (!started) {
-            thread.start();
-            started = true;
+    /** Starts a thread, unless one still runs. */
+    public synchronized void start(NodeId node) {
+        self = node;
+        isNeeded = true;
+        if (thread == null) {
+            LastingThread created = new LastingThread("regente-" + node + "-listener", this::callNext, this::failed);
+            created.start();
+            thread = created;
         }
     }
 
-    boolean isStarted() {
-        return started;
+    /** Lets the thread end after the queued callbacks. */
+    public synchronized void stop() {
+        isNeeded = false;
+        wake();
     }
 
     /**
      * Queues a callback that must not be dropped.
      *
      * @param name such as {@code onElected}, for the log
-     * @return false if the queue is overloaded and the node must stop. The callback is queued even then: an application that was
-     *     told that it leads must also learn that it no longer does
      */
-    boolean add(String name, Runnable work) {
+    public void add(String name, Runnable work) {
         add(new Callback(name, work));
-        return queued.get() <= MAX_QUEUED;
     }
 
     /** Returns a task that queues this callback, and allocates nothing. Run it once at most. */
-    Runnable prepare(String name, Runnable work) {
-        return new Later(new Callback(name, work));
-    }
-
-    /** Queues a callback. A class and no lambda, which would be created during the first fail-over. */
-    private final class Later implements Runnable {
-        private final Callback callback;
-
-        Later(Callback callback) {
-            this.callback = callback;
-        }
-
-        @Override
-        public void run() {
-            add(callback);
-        }
+    public Runnable prepare(String name, Runnable work) {
+        Callback callback = new Callback(name, work);
+        return () -> add(callback);
     }
 
     private void add(Callback callback) {
@@ -109,54 +100,89 @@ final class CallbackThread {
         do {
             callback.neighbour = newest.get();
         } while (!newest.compareAndSet(callback.neighbour, callback));
-        thread.wake();
+        wake();
+    }
+
+    private void wake() {
+        LastingThread current = thread;
+        if (current != null) {
+            current.wake();
+        }
     }
 
     /** Queues a callback, or drops it if many are queued. */
-    void addOptional(String name, Runnable work) {
+    public void addOptional(String name, Runnable work) {
         if (queued.get() < MAX_QUEUED_FOR_OPTIONAL) {
             add(new Callback(name, work));
         }
     }
 
-    boolean isCurrent() {
-        return thread.isCurrent();
+    boolean isOverloaded() {
+        return queued.get() > MAX_QUEUED;
+    }
+
+    /** Whether the caller is a callback. */
+    public synchronized boolean isCurrent() {
+        return thread != null && thread.isCurrent();
     }
 
     /**
-     * Whether waiting for the callbacks would be a deadlock: the caller is a callback, or a callback has called {@code
-     * System.exit}, which waits for the shutdown hook that closes this node.
+     * Waits for the callbacks that are queued now, and logs the one that takes too long. Does not wait if that would be a deadlock: the
+     * caller is a callback, or a callback has called {@code System.exit}, which waits for the shutdown hook that closes this node.
      */
-    boolean waitWouldDeadlock() {
-        return isCurrent()
-                || Arrays.stream(thread.stackTrace())
+    public void awaitQueued() {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        synchronized (this) {
+            if (thread == null || thread.isCurrent()) {
+                return;
+            }
+            add("the end of the queue", () -> done.complete(null));
+        }
+        boolean exits = isBusy
+                && Arrays.stream(stackTrace())
                         .anyMatch(frame -> frame.getMethodName().equals("exit")
                                 && frame.getClassName().equals(Runtime.class.getName()));
+        if (!exits && !Waits.await(done, Waits.LIMIT_MILLIS)) {
+            LOG.error("{} no longer waits for its callbacks: {}", self, describe(), whereStuck());
+        }
     }
 
-    /** Ends the thread after the callbacks that are queued now. */
-    void stop() {
-        add("the end", () -> stopped = true);
+    /** Returns for how long the running callback has not returned; 0 if none runs. */
+    public long stuckMillis() {
+        return isBusy ? (NanoClock.nanos() - busySinceNanos) / 1_000_000 : 0;
     }
 
-    /** Returns a future that completes when all callbacks have returned. */
-    CompletableFuture<Void> ended() {
-        return ended;
+    /** Describes a callback that has run for too long; empty if there is none. */
+    public Optional<String> whyStuck() {
+        return stuckMillis() > Waits.LIMIT_MILLIS ? Optional.of(describe()) : Optional.empty();
     }
 
-    /** Returns an exception that names the running callback and has its stack trace. */
-    Exception describeStuck(long millis) {
-        Exception stuck = new Exception(self + ": no longer waits for " + running + ", which has not returned for "
-                + millis + " ms; " + queued.get() + " more wait behind it");
-        stuck.setStackTrace(thread.stackTrace());
-        return stuck;
+    /** Logs a callback that has run for too long, once. */
+    void logIfStuck() {
+        if (!isReported && whyStuck().isPresent()) {
+            isReported = true;
+            LOG.warn("{}: a callback is stuck: {}", self, describe(), whereStuck());
+        }
+    }
+
+    String describe() {
+        return running + " has not returned for " + stuckMillis() + " ms; " + queued.get() + " more wait behind it";
+    }
+
+    Exception whereStuck() {
+        Exception where = new Exception("the callback thread is here");
+        where.setStackTrace(stackTrace());
+        return where;
+    }
+
+    private StackTraceElement[] stackTrace() {
+        LastingThread current = thread;
+        return current == null ? new StackTraceElement[0] : current.stackTrace();
     }
 
     private boolean callNext() {
-        if (stopped) {
-            ended.complete(null);
-            return false;
-        }
+        isBusy = false;
+        isReported = false;
         if (unlogged != null) {
             logFailure();
         }
@@ -166,8 +192,20 @@ final class CallbackThread {
         Callback callback = take();
         if (callback != null) {
             running = callback.name;
+            busySinceNanos = NanoClock.nanos();
+            isBusy = true;
             callback.work.run();
-        } else if (unlogged == null) {
+            return true;
+        }
+        synchronized (this) {
+            if (queued.get() > 0) {
+                return true;
+            } else if (!isNeeded) {
+                thread = null;
+                return false;
+            }
+        }
+        if (unlogged == null) {
             LockSupport.park(this);
         } else {
             LockSupport.parkNanos(this, LOG_AGAIN_NANOS);

@@ -64,7 +64,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     /** Returns the state of each peer's connection: {@code connected}, or in a few words why this kernel cannot reach it. */
-    Map<NodeId, String> links() {
+    public Map<NodeId, String> links() {
         return node.mesh.describe();
     }
 

@@ -74,7 +74,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     }
 
     @Override
-    Map<NodeId, String> links() {
+    public Map<NodeId, String> links() {
         Map<NodeId, String> states = new TreeMap<>(super.links());
         states.replaceAll((peer, state) -> node.mesh.isUp(peer) && channel.isOpen(this) && !isLinked(peer)
                 ? "connected, but the election is not open there"

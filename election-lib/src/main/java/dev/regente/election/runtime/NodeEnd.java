@@ -1,6 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,7 +24,6 @@ final class NodeEnd {
     private final String logName;
     private final NodeLoop.Owner owner;
     private final RunningNode node;
-    private final CallbackThread callbacks;
     private final Runnable onEnded;
 
     /** Why the node has stopped by itself, or null. */
@@ -36,11 +36,10 @@ final class NodeEnd {
     private boolean hasWarnedOfDisk;
 
     /** @param onEnded called when the stores are closed */
-    NodeEnd(String logName, NodeLoop.Owner owner, RunningNode node, CallbackThread callbacks, Runnable onEnded) {
+    NodeEnd(String logName, NodeLoop.Owner owner, RunningNode node, Runnable onEnded) {
         this.logName = logName;
         this.owner = owner;
         this.node = node;
-        this.callbacks = callbacks;
         this.onEnded = onEnded;
     }
 
@@ -103,25 +102,23 @@ final class NodeEnd {
         }
     }
 
-    /** Closes the stores after the end of the loop, and lets the owner replace a node that has failed. */
+    /** Closes the stores after the end of the loop, and tells the owner. */
     void finish() {
         if (failure == null) {
-            callbacks.stop();
             awaitRegister();
         }
         if (awaitDisk()) {
             owner.closeStores();
         }
         onEnded.run();
-        if (failure != null && !owner.replace()) {
-            callbacks.stop();
-        }
+        owner.ended(failure != null);
     }
 
     /** Waits until the lead is released in the register, or for a while: then the others wait for its end. */
     private void awaitRegister() {
         try {
             if (node.register != null && !node.register.awaitStop(REGISTER_MILLIS)) {
+                node.abandonRegister();
                 LOG.warn(
                         "{}: the database did not answer in time, so that others may wait for the end of the lease",
                         logName);
@@ -135,7 +132,7 @@ final class NodeEnd {
     private boolean awaitDisk() {
         while (true) {
             try {
-                if (node.disk.awaitStop(NodeLoop.MAX_WAIT_MILLIS)) {
+                if (node.disk.awaitStop(Waits.LIMIT_MILLIS)) {
                     return true;
                 }
                 if (!hasWarnedOfDisk) {
@@ -144,7 +141,7 @@ final class NodeEnd {
                             "{}: the disk did not come to rest within {} ms: the data directory stays locked until it"
                                     + " does, or this process ends",
                             logName,
-                            NodeLoop.MAX_WAIT_MILLIS);
+                            Waits.LIMIT_MILLIS);
                 }
                 if (failure == null) {
                     return false;

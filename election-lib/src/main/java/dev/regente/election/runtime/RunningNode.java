@@ -37,6 +37,7 @@ final class RunningNode implements Mesh.Listener {
     final CompletableFuture<Void> ended = new CompletableFuture<>();
 
     private final MeshConfig config;
+    private final CallbackThread callbacks;
     private final Consumer<String> onBroken;
     /** The kernels with a channel of their own. The index is the channel number minus 1. */
     private final List<KernelHost<?>> hosts = new ArrayList<>();
@@ -56,10 +57,12 @@ final class RunningNode implements Mesh.Listener {
             List<KernelSetup<?>> kernels,
             NodeLoop.Sharing sharing,
             Membership membership,
+            CallbackThread callbacks,
             Consumer<String> onBroken) {
         this.self = config.self();
         this.config = config;
         this.loop = loop;
+        this.callbacks = callbacks;
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
         this.disk = new DiskThread("regente-" + self + "-disk", loop);
@@ -172,6 +175,10 @@ final class RunningNode implements Mesh.Listener {
     @Override
     public void tick() {
         watch.tick();
+        callbacks.logIfStuck();
+        if (callbacks.isOverloaded()) {
+            fail("a callback of the application has not returned for too long");
+        }
     }
 
     @Override

@@ -47,10 +47,6 @@ final class SharedChannel implements Mesh.Receiver {
         return timers;
     }
 
-    boolean isNameUsed(String name) {
-        return elections.containsKey(name);
-    }
-
     boolean isOpen(NamedElectionHost election) {
         return elections.get(election.name()) == election;
     }

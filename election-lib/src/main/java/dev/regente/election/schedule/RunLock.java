@@ -1,5 +1,6 @@
 package dev.regente.election.schedule;
 
+import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
@@ -60,10 +61,10 @@ final class RunLock {
     }
 
     void setLimit(Duration newLimit) {
-        if (newLimit.toMillis() < 1) {
+        if (newLimit.compareTo(Duration.ofMillis(1)) < 0) {
             throw new IllegalArgumentException("the silence limit of a job is at least 1 ms, not " + newLimit);
         }
-        limit = newLimit;
+        limit = Duration.ofNanos(Durations.nanos(newLimit));
     }
 
     /** Whether a run may begin. */

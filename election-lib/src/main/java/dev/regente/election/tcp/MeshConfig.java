@@ -40,7 +40,7 @@ public record MeshConfig(
         Optional<CredentialSource> credentials,
         Times times) {
     /** The name of a cluster that only warms up this process. Its leaders are not logged. */
-    public static final String REHEARSAL = "rehearsal";
+    public static final String WARM_UP = "rehearsal";
 
     /**
      * The time limits.
@@ -67,9 +67,9 @@ public record MeshConfig(
         }
     }
 
-    /** Returns the name of this node in the log, where the nodes of a rehearsal differ from real ones. */
+    /** Returns the name of this node in the log, where the nodes of a warm-up differ from real ones. */
     public String logName() {
-        return cluster.equals(REHEARSAL) ? "a rehearsal's " + self : self.toString();
+        return cluster.equals(WARM_UP) ? "the warm-up's " + self : self.toString();
     }
 
     /** Returns a copy with these channels. */

@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.kernel.NodeId;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class CallbackThreadTest {
-    private final CallbackThread callbacks = new CallbackThread(NodeId.of(3));
+    private final CallbackThread callbacks = new CallbackThread();
 
     private static <X extends Throwable> void throwUnchecked(Throwable e) throws X {
         @SuppressWarnings("unchecked")
@@ -29,17 +28,15 @@ class CallbackThreadTest {
                 Thread.currentThread().interrupt();
             }
         });
-        callbacks.start();
+        callbacks.start(NodeId.of(3));
+        callbacks.add("listener", () -> {});
         callbacks.stop();
         begun.await();
-        assertThat(callbacks.ended()).isNotDone();
-        assertThat(callbacks.describeStuck(5000))
-                .hasMessage(
-                        "n3: no longer waits for onRevoked, which has not returned for 5000 ms; 1 more wait behind it");
-        assertThat(callbacks.describeStuck(5000).getStackTrace())
+        assertThat(callbacks.describe()).matches("onRevoked has not returned for \\d+ ms; 1 more wait behind it");
+        assertThat(callbacks.whereStuck().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));
         free.countDown();
-        callbacks.ended().get(5, TimeUnit.MINUTES);
+        callbacks.awaitQueued();
     }
 
     /** Code in other languages of the JVM may throw checked exceptions anywhere. */
@@ -59,9 +56,9 @@ class CallbackThreadTest {
                 Thread.currentThread().interrupt();
             }
         });
-        callbacks.start();
+        callbacks.start(NodeId.of(3));
         assertThat(received.take()).isEqualTo("the next one");
         callbacks.stop();
-        callbacks.ended().get(5, TimeUnit.MINUTES);
+        callbacks.awaitQueued();
     }
 }

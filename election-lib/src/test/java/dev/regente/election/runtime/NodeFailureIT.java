@@ -91,7 +91,7 @@ class NodeFailureIT {
             @Override
             public void close() {}
         });
-        for (String method : List.of("suspend", "stopped", "closeStores", "replace")) {
+        for (String method : List.of("suspend", "stopped", "closeStores", "failed")) {
             List<Integer> left = new ArrayList<>();
             for (int i = 0; i < failuresOfHandling; i++) {
                 left.add(i);
@@ -102,8 +102,8 @@ class NodeFailureIT {
             node.start();
             node.awaitEvent("started with {last=[]}");
             provoke(place, node, kind);
-            await(() -> node.ownerCalls.contains("replace"), () -> "the node's owner heard " + node.ownerCalls);
-            assertThat(node.ownerCalls).startsWith("suspend").containsSubsequence("stopped", "closeStores", "replace");
+            await(() -> node.ownerCalls.contains("failed"), () -> "the node's owner heard " + node.ownerCalls);
+            assertThat(node.ownerCalls).startsWith("suspend").containsSubsequence("stopped", "closeStores", "failed");
             assertThat(node.stopReason.get()).contains("thrown by a test");
             assertThat(node.node.isRunning()).isFalse();
         }

@@ -58,7 +58,7 @@ class NodeLoopIT {
             n3.ask(Toy.send(1, "good evening"));
             n1.awaitEvent("received good evening from n3");
             assertThat(n1.node.links()).containsEntry(NodeId.of(2), "connected");
-            n3.node.stop(() -> {}, 0);
+            n3.stop();
             n1.awaitEvent("down n3");
             n2.awaitEvent("down n3");
             try (ToyNode again = node(3).start()) {
@@ -386,7 +386,7 @@ class NodeLoopIT {
             n1.awaitEvent("up n2");
             assertRefused(second.start(), n1, "another process is connected as n2");
             assertThat(n1.seen).doesNotContain("down n2");
-            first.node.stop(() -> {}, 0);
+            first.close();
             second.awaitEvent("up n1");
         }
     }

@@ -19,7 +19,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
@@ -50,6 +52,8 @@ final class ToyNode implements AutoCloseable {
 
     final Map<String, Runnable> onOwnerCall = new TreeMap<>();
     final List<KernelSetup<?>> moreKernels = new ArrayList<>();
+    private final CallbackThread callbacks = new CallbackThread();
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
     NodeLoop node;
     KernelHost<String> host;
 
@@ -88,15 +92,23 @@ final class ToyNode implements AutoCloseable {
                 times);
         KernelSetup<String> toy = toy("toy", stores, notice -> {
             onLoop.accept(notice);
-            node.callback("the toy", () -> {
+            callbacks.add("the toy", () -> {
                 seen.add(((Toy.Saw) notice).what());
                 onCallbackThread.accept(notice);
             });
         });
         List<KernelSetup<?>> kernels = new ArrayList<>(List.of(toy));
         kernels.addAll(moreKernels);
-        node = new NodeLoop(config, kernels, null, new Owner(), null);
+        node = new NodeLoop(config, kernels, null, new Owner(), callbacks);
         host = node.host(toy);
+        try {
+            node.listen();
+        } catch (MeshException e) {
+            node.abandon();
+            ended.complete(null);
+            throw e;
+        }
+        callbacks.start(NodeId.of(self));
         node.start(() -> {});
         return this;
     }
@@ -126,9 +138,10 @@ final class ToyNode implements AutoCloseable {
         }
 
         @Override
-        public boolean replace() {
-            called("replace");
-            return false;
+        public void ended(boolean hasFailed) {
+            called(hasFailed ? "failed" : "ended");
+            callbacks.stop();
+            ended.complete(null);
         }
     }
 
@@ -166,8 +179,14 @@ final class ToyNode implements AutoCloseable {
 
     @Override
     public void close() {
+        stop();
+    }
+
+    void stop() {
         if (node != null) {
             node.stop(() -> {}, 0);
+            ended.orTimeout(5, TimeUnit.MINUTES).join();
+            callbacks.awaitQueued();
         }
     }
 }

@@ -1,0 +1,34 @@
+package dev.regente.election;
+
+import static dev.regente.election.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class WarmUpIT {
+    /** A warm-up without a failover would warm up nothing, and nobody would notice. */
+    @ParameterizedTest
+    @EnumSource
+    void electsOneLeaderAfterTheOther(Algorithm algorithm) throws Exception {
+        await(() -> new WarmUp(Duration.ofMillis(150), () -> true).run(algorithm) >= 3);
+    }
+
+    @Test
+    void explicitWarmUpElectsLeadersAndStopsItsThreads() throws Exception {
+        await(() -> ElectionControl.rehearse(Duration.ofMillis(200)) > 0);
+        // one that took too long ends after its call
+        await(
+                () -> Thread.getAllStackTraces().keySet().stream()
+                        .noneMatch(thread -> thread.getName().matches(".*-(loop|warm-up)")),
+                () -> "the end of " + Thread.getAllStackTraces().keySet());
+    }
+
+    @Test
+    void warmUpThatIsNoLongerWantedEndsQuietly() {
+        assertThat(new WarmUp(Duration.ofMillis(1), () -> false).run(Algorithm.BULLY))
+                .isZero();
+    }
+}
