@@ -72,4 +72,9 @@ final class StudentKernel implements Kernel<Object> {
             return null;
         });
     }
+
+    /** The object of the student's class. */
+    Kernel<?> unwrapped() {
+        return kernel;
+    }
 }

@@ -61,7 +61,8 @@ final class TestCommand extends LabCommand.Base {
     }
 
     private int test(Lab lab, Program program, Words words, PrintWriter out) throws IOException {
-        Judge judge = new Judge(lab, program.inThisJvm());
+        UnsavedState unsaved = new UnsavedState(program.inThisJvm());
+        Judge judge = new Judge(lab, unsaved);
         if (seed != null) {
             return show(lab.tests().get(Math.max(1, only) - 1), judge, words, out);
         }
@@ -76,6 +77,7 @@ final class TestCommand extends LabCommand.Base {
             }
         }
         program.warnings().forEach(out::println);
+        unsaved.warnings(words).forEach(out::println);
         out.println(words.say("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
     }

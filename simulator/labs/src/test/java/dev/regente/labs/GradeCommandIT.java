@@ -242,6 +242,13 @@ class GradeCommandIT {
                 .isZero();
         assertThat(out.toString()).containsPattern("started.*prints, text=meu número: \\d");
         assertThat(trace(project.resolve("test-2-seed-8.html"))).contains("meu número: ");
+        assertThat(out.toString()).doesNotContain("Aviso: salvar");
+        Files.writeString(
+                project.resolve("src/main/java/Ring.java"),
+                SOLUTION.replace("with(\"sent\", sent)", "with(\"sent\", false)"));
+        assertThat(run("test", project.toString(), "--test", "2", "--lang", "pt"))
+                .isZero();
+        assertThat(out.toString()).contains("o seu estado perde sent.");
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is no project that regente lab new made");

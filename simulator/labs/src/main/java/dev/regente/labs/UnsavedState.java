@@ -1,0 +1,76 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.determinism.UnsavedFields;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
+
+/** Creates the student's kernels, and notes the fields that they do not save and restore. It changes no verdict. */
+final class UnsavedState implements KernelFactory {
+    /** Only the beginning of each run is checked: a check costs much more than an event. */
+    private static final int CHECKED_EVENTS = 200;
+
+    private final KernelFactory kernels;
+    private final Set<String> fields = new ConcurrentSkipListSet<>();
+    private int checked;
+
+    UnsavedState(KernelFactory kernels) {
+        this.kernels = kernels;
+    }
+
+    /** Returns a warning that names the fields; empty if all state is saved. */
+    List<String> warnings(Words words) {
+        return fields.isEmpty() ? List.of() : List.of(words.say("unsaved", String.join(", ", fields)));
+    }
+
+    @Override
+    public void begin(Lab lab, Lab.Test test, long seed) {
+        checked = 0;
+        kernels.begin(lab, test, seed);
+    }
+
+    @Override
+    public void end() {
+        kernels.end();
+    }
+
+    @Override
+    public Kernel<?> kernel(Setting setting) {
+        Kernel<?> made = kernels.kernel(setting);
+        if (!(made instanceof StudentKernel student)) {
+            return made;
+        }
+        return new Kernel<Object>() {
+            @Override
+            public void on(Event<Object> event, Host<Object> host) {
+                student.on(event, host);
+                if (++checked <= CHECKED_EVENTS) {
+                    check(student, setting);
+                }
+            }
+
+            @Override
+            public Value save() {
+                return student.save();
+            }
+
+            @Override
+            public void restore(Value state) {
+                student.restore(state);
+            }
+        };
+    }
+
+    private void check(StudentKernel student, Setting setting) {
+        try {
+            fields.addAll(UnsavedFields.of(student.unwrapped(), ((StudentKernel) kernels.kernel(setting)).unwrapped()));
+        } catch (RuntimeException | StackOverflowError | AssertionError e) {
+            fields.add("(" + e.getClass().getSimpleName() + ")");
+        }
+    }
+}
