@@ -1,8 +1,11 @@
 package dev.regente.cli;
 
 import dev.regente.kit.ProcessCluster;
+import dev.regente.sim.cli.SimCommand;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -136,9 +139,28 @@ public final class Main {
                 return TrainingRun.run(rest);
             }
             default -> {
-                return dispatch(args[0], rest, err);
+                return isPlainRun(args)
+                        ? SimCommand.runScenario(args[2], console(out), console(err))
+                        : dispatch(args[0], rest, err);
             }
         }
+    }
+
+    /** Whether this is {@code sim run NAME}, with nothing to parse. */
+    private static boolean isPlainRun(String... args) {
+        return args.length == 3
+                && args[0].equals("sim")
+                && args[1].equals("run")
+                && !args[2].startsWith("-")
+                && !args[2].startsWith("@");
+    }
+
+    /** Writes in the encoding of {@link #nameOutputEncoding}. */
+    private static PrintWriter console(PrintStream stream) {
+        String encoding = System.getProperty("stdout.encoding", "");
+        boolean isKnown = !encoding.isEmpty() && Charset.isSupported(encoding);
+        Charset fallback = encoding.equalsIgnoreCase("cp65001") ? StandardCharsets.UTF_8 : Charset.defaultCharset();
+        return new PrintWriter(stream, true, isKnown ? Charset.forName(encoding) : fallback);
     }
 
     /** Whether a command of nodes is to show or change the members of a running cluster; also with a misspelled action. */

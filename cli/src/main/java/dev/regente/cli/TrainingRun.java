@@ -11,6 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.ExitCode;
@@ -42,7 +43,8 @@ final class TrainingRun {
         }
         if (!args[0].equals("node")) {
             // also for labs, which run scenarios
-            Main.run(new String[] {"sim", "run", "principal-returns"}, NULL_OUTPUT, NULL_OUTPUT);
+            Main.run(new String[] {"sim", "run", "principal-returns", "--seed=1"}, NULL_OUTPUT, NULL_OUTPUT);
+            runScenarioFile(Path.of(args[1]).resolve("training.yaml"));
         }
         if (args[0].equals("sim")) {
             return ExitCode.OK;
@@ -58,6 +60,16 @@ final class TrainingRun {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return ExitCode.SOFTWARE;
+        }
+    }
+
+    /** A file needs other classes than a bundled scenario, and so does a run without options. */
+    private static void runScenarioFile(Path file) {
+        try {
+            Files.writeString(file, "{ until: 3s, faults: [{ at: 1s, crash: leader, for: 1s }] }");
+            Main.run(new String[] {"sim", "run", file.toString()}, NULL_OUTPUT, NULL_OUTPUT);
+        } catch (IOException e) {
+            // these classes are then loaded from their jars
         }
     }
 

@@ -3,6 +3,7 @@ package dev.regente.sim.core;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import java.lang.reflect.Array;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -20,6 +21,9 @@ import java.util.function.Function;
 public final class StableHash {
     /** The known record classes, copied when a class is added; an entry lost to another thread is created again. */
     private static volatile Map<Class<?>, Shape> shapes = Map.of();
+
+    /** Loaded once, because each search for a service reads all jars. */
+    private static volatile List<RecordReader> readers = List.of();
 
     private StableHash() {}
 
@@ -106,10 +110,21 @@ public final class StableHash {
         return ofText(value.toString());
     }
 
+    private static List<RecordReader> readers() {
+        if (readers.isEmpty()) {
+            List<RecordReader> found = new ArrayList<>();
+            for (RecordReader each : ServiceLoader.load(RecordReader.class, RecordReader.class.getClassLoader())) {
+                found.add(each);
+            }
+            readers = found;
+        }
+        return readers;
+    }
+
     private static Shape shapeOf(Class<?> type) {
         Function<Object, Object[]> reader = null;
         String name = type.getSimpleName();
-        for (RecordReader each : ServiceLoader.load(RecordReader.class, RecordReader.class.getClassLoader())) {
+        for (RecordReader each : readers()) {
             Function<Object, Object[]> found = each.reader(type);
             reader = found != null && (reader == null || !each.readsAll()) ? found : reader;
             name = Objects.requireNonNullElse(each.formerName(type), name);

@@ -27,20 +27,16 @@ final class RunScenarioCommand extends SimSubcommand {
     private String scenarioName;
 
     @Mixin
-    private ScenarioOptions changes;
+    private ScenarioOptions changes = new ScenarioOptions();
 
     @Option(names = "--json", paramLabel = "FILE", description = "Write the report here; - for standard output.")
     private String json;
 
     @Mixin
-    private ViewOptions view;
+    private ViewOptions view = new ViewOptions();
 
-    @Option(
-            names = "--failures",
-            paramLabel = "DIR",
-            description = "Where failing runs are kept (${DEFAULT-VALUE}).",
-            defaultValue = "regente-failures")
-    private Path failures;
+    @Option(names = "--failures", paramLabel = "DIR", description = "Where failing runs are kept (${DEFAULT-VALUE}).")
+    private Path failures = Path.of("regente-failures");
 
     @Option(
             names = "--record",
@@ -48,9 +44,16 @@ final class RunScenarioCommand extends SimSubcommand {
             description = "Keep the run here, for sim replay, whether it holds or not.")
     private Path record;
 
+    /** Runs a scenario as {@code sim run NAME} does. */
+    static int withoutOptions(String name, PrintWriter out, PrintWriter err) {
+        RunScenarioCommand command = new RunScenarioCommand();
+        command.scenarioName = name;
+        return command.call(out, err);
+    }
+
     @Override
     int run() throws IOException {
-        Scenario scenario = changes.of(scenarioName);
+        Scenario scenario = changes.of(scenarioName, err());
         if (json != null && !json.equals("-") && Files.isDirectory(Path.of(json))) {
             throw new IllegalArgumentException("--json " + json + " is a directory; name a file");
         }

@@ -7,15 +7,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** The options that change a scenario, for all commands that run one. */
 final class ScenarioOptions {
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     @Option(names = "--seed", description = "Instead of the scenario's seed.")
     private Long seed;
 
@@ -25,13 +20,17 @@ final class ScenarioOptions {
             description = "Instead of what the scenario says, like cluster.safety=classic; may be repeated.")
     private List<String> settings = new ArrayList<>();
 
-    /** Returns the scenario of this file or name, with the options applied. */
-    Scenario of(String name) throws IOException {
+    /** Whether one of the options is given. */
+    boolean isGiven() {
+        return seed != null || !settings.isEmpty();
+    }
+
+    /** Returns the scenario of this file or name, with the options applied; prints notes and warnings to {@code err}. */
+    Scenario of(String name, PrintWriter err) throws IOException {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given =
                 settings.stream().map(ScenarioSetting::parse).toList();
         Scenario scenario = source.scenario(given);
-        PrintWriter err = spec.commandLine().getErr();
         source.files().notes().forEach(err::println);
         source.ignored(scenario, given).forEach(each -> err.println("warning: " + each));
         return seed == null ? scenario : scenario.withSeed(seed);

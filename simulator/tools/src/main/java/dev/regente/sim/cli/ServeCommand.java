@@ -50,7 +50,7 @@ final class ServeCommand extends SimSubcommand {
         if (port < 0 || port > 65_535) {
             throw new IllegalArgumentException("--port " + port + " is no port: 0 to 65535");
         }
-        Scenario scenario = changes.of(scenarioName);
+        Scenario scenario = changes.of(scenarioName, err());
         PrintWriter printed = out();
         // otherwise each response waits 40 ms for the acknowledgement of its header
         System.setProperty("sun.net.httpserver.nodelay", "true");

@@ -21,6 +21,7 @@ import picocli.CommandLine.Spec;
             RunScenarioCommand.class,
             ReplayCommand.class,
             ExploreCommand.class,
+            ValidateCommand.class,
             ShrinkCommand.class,
             WhyCommand.class,
             DiffCommand.class,
@@ -51,6 +52,14 @@ public class SimCommand implements Callable<Integer> {
     /** Runs one command and ends the JVM with its exit status. */
     public static void main(String[] args) {
         System.exit(commandLine().execute(args));
+    }
+
+    /**
+     * Does what {@code sim run NAME} does, and returns its exit status. It loads no parser of command lines, which would
+     * take a third of the time of a short run.
+     */
+    public static int runScenario(String name, PrintWriter out, PrintWriter err) {
+        return RunScenarioCommand.withoutOptions(name, out, err);
     }
 
     /** Returns the command line of {@code sim}. */

@@ -49,6 +49,9 @@ abstract class SimSubcommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    private PrintWriter out;
+    private PrintWriter err;
+
     @Option(
             names = {"-k", "--kernel"},
             paramLabel = "PROGRAM",
@@ -91,14 +94,21 @@ abstract class SimSubcommand implements Callable<Integer> {
         return WRONG;
     }
 
+    /** Runs a command that no command line has created, with these streams. */
+    final int call(PrintWriter output, PrintWriter errors) {
+        out = output;
+        err = errors;
+        return call();
+    }
+
     /** Standard output, which is flushed when the command ends. */
     final PrintWriter out() {
-        return spec.commandLine().getOut();
+        return spec == null ? out : spec.commandLine().getOut();
     }
 
     /** Standard error. */
     final PrintWriter err() {
-        return spec.commandLine().getErr();
+        return spec == null ? err : spec.commandLine().getErr();
     }
 
     /** Returns the value of an option, or its default; null if there is none. */

@@ -1,0 +1,154 @@
+package dev.regente.sim.cli;
+
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.replay.Replay;
+import dev.regente.sim.run.RunFile;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.PlainText;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.tla.Mapping;
+import dev.regente.sim.tla.Tlc;
+import dev.regente.sim.tla.Validation;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "validate",
+        description = "Has TLC check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
+                + " are, 1 if one is rejected or violates a property, 2 if the input is wrong or a run has a fault"
+                + " that the model lacks.",
+        mixinStandardHelpOptions = true)
+final class ValidateCommand extends SimSubcommand {
+    private static final int EXPLAINED_RUNS = 3;
+
+    @Parameters(
+            index = "0",
+            paramLabel = "FILE|NAME",
+            description = "A scenario file, a bundled scenario's name, or a .run file.")
+    private String name;
+
+    @Mixin
+    private ScenarioOptions changes;
+
+    @Option(names = "--seeds", paramLabel = "A..B", description = "One run for each of these seeds.")
+    private String seeds;
+
+    @Option(
+            names = "--mapping",
+            paramLabel = "FILE",
+            description = "Your TLA+ module that maps events to steps of your model; without it, a shipped model.")
+    private Path mappingFile;
+
+    @Option(
+            names = "--tlc",
+            paramLabel = "JAR",
+            description = "TLC 2.18 or later (default: from the class path or the local Maven repository).")
+    private Path tlcJar;
+
+    @Option(names = "--out", paramLabel = "DIR", description = "Keep the generated modules and TLC's output here.")
+    private Path directory;
+
+    @Override
+    int run() throws IOException {
+        boolean isRecorded = name.endsWith(".run");
+        if (isRecorded && (seeds != null || changes.isGiven())) {
+            throw new IllegalArgumentException(name + " is a recorded run; --seed, --seeds and --set need a scenario");
+        }
+        RunFile recorded = isRecorded ? load(Path.of(name)) : null;
+        Scenario scenario = isRecorded ? recorded.scenario() : changes.of(name, err());
+        Mapping mapping = mappingFile == null ? Mapping.of(scenario) : Mapping.read(mappingFile);
+        Tlc tlc = Tlc.find(tlcJar);
+        warn(scenario);
+        Validation validation = new Validation(mapping);
+        if (isRecorded) {
+            addRecorded(validation, recorded);
+        } else {
+            addSeeds(validation, scenario);
+        }
+        return report(mapping, check(validation, tlc));
+    }
+
+    private void addRecorded(Validation validation, RunFile recorded) {
+        validation.add(name, watcher -> {
+            Replay.Result replayed = Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(watcher));
+            replayed.differences().forEach(difference -> err().println("not the run recorded: " + difference));
+            return replayed.outcome();
+        });
+    }
+
+    private void addSeeds(Validation validation, Scenario scenario) {
+        long[] range = seeds == null ? new long[] {scenario.seed(), scenario.seed()} : seeds(seeds);
+        if (range[1] < range[0]) {
+            throw new IllegalArgumentException("--seeds goes from a smaller to a larger number, not " + seeds);
+        }
+        for (long i = 0; i <= range[1] - range[0]; i++) {
+            long seed = range[0] + i;
+            ScenarioRun run = new ScenarioRun(scenario.withSeed(seed));
+            validation.add("seed " + seed, watcher -> run.run(Choices.unrecorded(seed), List.of(watcher)));
+        }
+    }
+
+    private List<Validation.Verdict> check(Validation validation, Tlc tlc) throws IOException {
+        if (directory != null) {
+            Files.createDirectories(directory);
+            if (mappingFile != null
+                    && Files.isSameFile(directory, mappingFile.toAbsolutePath().getParent())) {
+                throw new IllegalArgumentException("--out " + directory + " has your modules; name another directory");
+            }
+            return validation.check(tlc, directory);
+        }
+        Path temporary = Files.createTempDirectory("regente-tlc");
+        try {
+            return validation.check(tlc, temporary);
+        } finally {
+            try (Stream<Path> files = Files.walk(temporary)) {
+                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+                    Files.delete(file);
+                }
+            }
+        }
+    }
+
+    private int report(Mapping mapping, List<Validation.Verdict> verdicts) {
+        PrintWriter out = out();
+        int rejected = 0;
+        int incomplete = 0;
+        boolean violated = false;
+        for (Validation.Verdict verdict : verdicts) {
+            List<String> lines = verdict.lines().stream().map(PlainText::lines).toList();
+            if (verdict.result() == Validation.Result.REJECTED) {
+                out.println(verdict.name() + ": REJECTED at " + lines.get(0));
+                if (++rejected <= EXPLAINED_RUNS) {
+                    lines.stream().skip(1).forEach(line -> out.println("  " + line));
+                }
+            } else if (verdict.result() == Validation.Result.INCOMPLETE) {
+                incomplete++;
+                out.println(verdict.name() + ": NOT CHECKED " + lines.get(0));
+            }
+            if (verdict.violation() != null) {
+                violated = true;
+                out.println(verdict.name() + ": VIOLATED: " + verdict.violation());
+            }
+        }
+        out.printf(
+                Locale.ROOT,
+                "%s: %d of %d runs accepted, %d rejected, %d not checked to the end; %,d events matched%n",
+                mapping.description(),
+                verdicts.size() - rejected - incomplete,
+                verdicts.size(),
+                rejected,
+                incomplete,
+                verdicts.stream().mapToInt(Validation.Verdict::events).sum());
+        return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? WRONG : HELD;
+    }
+}

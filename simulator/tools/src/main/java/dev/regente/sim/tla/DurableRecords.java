@@ -1,0 +1,57 @@
+package dev.regente.sim.tla;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.election.ElectionProgram;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Follows the one store of a node. A write is a step of the models when it becomes durable: when the kernel is told so,
+ * or at a crash that it survives. A write that a crash loses has never happened.
+ */
+final class DurableRecords {
+    private final String store;
+    private final List<Occurrence.Written> pending = new ArrayList<>();
+    private Value last;
+
+    DurableRecords(String store) {
+        this.store = store;
+    }
+
+    /** Returns the records that became durable with this event of the node, oldest first. */
+    List<Value> advance(Occurrence o, World world) {
+        int count = 0;
+        if (o.event() instanceof Event.Durable<?> durable) {
+            count = (int) pending.stream()
+                    .filter(write -> write.ticket() <= durable.ticket())
+                    .count();
+        } else if (o.kind() == Occurrence.Kind.CRASHED || o.kind() == Occurrence.Kind.STARTED) {
+            count = survivors(world.disk(o.node()).durable(ElectionProgram.PART, store));
+        }
+        List<Value> records =
+                pending.stream().limit(count).map(Occurrence.Written::record).toList();
+        pending.subList(0, o.kind() == Occurrence.Kind.CRASHED ? pending.size() : count)
+                .clear();
+        pending.addAll(o.written());
+        last = count == 0 ? last : records.get(count - 1);
+        return records;
+    }
+
+    private int survivors(List<Value> disk) {
+        Value found = disk.isEmpty() ? null : disk.get(disk.size() - 1);
+        if (Objects.equals(found, last)) {
+            return 0;
+        }
+        int at = found == null
+                ? -1
+                : pending.stream().map(Occurrence.Written::record).toList().indexOf(found);
+        if (at < 0) {
+            throw new Recording.OutsideModel("the model has no disks that lose durable records");
+        }
+        return at + 1;
+    }
+}

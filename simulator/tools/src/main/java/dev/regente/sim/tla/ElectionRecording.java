@@ -1,0 +1,160 @@
+package dev.regente.sim.tla;
+
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Names the steps of {@code Election.tla} that the events of the election stand for; {@code ElectionTrace.tla} gives
+ * them their meaning. A vote or an acknowledgement is a step when it is sent, and the voter's durable record must show it
+ * at that moment.
+ */
+final class ElectionRecording extends Recording {
+    /** The largest term; the model keeps a table of all terms in each state. */
+    private static final int MAX_TERM = 1_000;
+
+    /** The part of a node's state that the model has too, under the model's names. */
+    private record State(long pT, NodeId pTo, long aT, NodeId aL, long lt, long token) {
+        State with(TermRecord record) {
+            return new State(
+                    record.promisedTerm(), record.promisedTo(), record.ackedTerm(), record.ackedLeader(), lt, token);
+        }
+
+        State leading(long term, long held) {
+            return new State(pT, pTo, aT, aL, term, held);
+        }
+    }
+
+    private static final class Node {
+        final DurableRecords disk = new DurableRecords(TermRecord.STORE);
+        /** The model's number of each boot. They differ after a process that ended before its boot was durable. */
+        final Map<Integer, Integer> boots = new TreeMap<>();
+        /** The steps taken since the state changed: to take one again changes nothing. Never iterated. */
+        final Set<List<Object>> taken = new HashSet<>();
+
+        State state = new State(0, null, 0, null, 0, 0);
+        Value ownAck;
+    }
+
+    private final Map<NodeId, Node> nodes = new TreeMap<>();
+    private long highestTerm = 1;
+    private long restarts;
+
+    private Node node(NodeId id) {
+        return nodes.computeIfAbsent(id, any -> new Node());
+    }
+
+    @Override
+    void observe(Occurrence o, World world) {
+        Node node = node(o.node());
+        State before = node.state;
+        List<List<Object>> steps = new ArrayList<>();
+        if (o.kind() == Occurrence.Kind.STARTED && world.incarnation(o.node()) > 1) {
+            restarts++;
+            node.taken.clear();
+            steps.add(List.of("Restart"));
+        }
+        List<List<Object>> sent = sends(o, node, world);
+        for (Value record : node.disk.advance(o, world)) {
+            stored(o.node(), TermRecord.fromValue(record), sent, steps);
+        }
+        if (o.event() != null) {
+            Value.Rec leader = ((Value.Rec) world.kernel(o.node(), o.part()).save()).rec("tenure");
+            leads(o, leader, sent, steps);
+        }
+        if (!node.state.equals(before)) {
+            node.taken.clear();
+        }
+        steps.removeIf(step -> !node.taken.add(step));
+        if (!steps.isEmpty() || !node.state.equals(before)) {
+            add(new Event(o, steps, Tla.fields("state", node.state)));
+        }
+    }
+
+    /** Adds the step of a durable record, unless it promises nothing new or the answer that is sent with it is that step. */
+    private void stored(NodeId id, TermRecord record, List<List<Object>> sent, List<List<Object>> steps) {
+        if (record.disk().replacing() || record.disk().returned()) {
+            throw new OutsideModel("the model has no disks that replace a lost one");
+        }
+        Node node = node(id);
+        State before = node.state;
+        node.state = before.with(record);
+        boolean isAnswered = sent.stream()
+                .anyMatch(step -> step.get(0).equals("Grant") || step.get(0).equals("Ack"));
+        if (!node.state.equals(before) && !isAnswered) {
+            boolean campaigns = id.equals(record.promisedTo()) && record.promisedTerm() > before.pT();
+            steps.add(
+                    campaigns
+                            ? List.of("Campaign", term(record.promisedTerm()))
+                            : List.of("GrantOrAck", record.ackedLeader(), term(record.ackedTerm())));
+        }
+    }
+
+    /** Adds the steps of a leader around those of the messages, in the order in which the kernel takes them. */
+    private void leads(Occurrence o, Value.Rec leader, List<List<Object>> sent, List<List<Object>> steps) {
+        Node node = node(o.node());
+        long term = leader.num("leadTerm");
+        if (term != node.state.lt() && term > 0) {
+            node.ownAck = null;
+            steps.add(List.of("Win", term(term)));
+        }
+        steps.addAll(sent);
+        for (Value ack : leader.seq("acks")) {
+            if (o.node().equals(((Value.Rec) ack).node("node")) && !ack.equals(node.ownAck)) {
+                node.ownAck = ack;
+                steps.add(List.of("Ack", o.node(), term));
+            }
+        }
+        for (Notice notice : o.notices()) {
+            if (notice instanceof ElectionNotice.Elected elected) {
+                steps.add(List.of("Activate", elected.token()));
+            }
+        }
+        node.state = node.state.leading(term, leader.num("token"));
+    }
+
+    private List<List<Object>> sends(Occurrence o, Node node, World world) {
+        List<List<Object>> steps = new ArrayList<>();
+        for (Occurrence.Sent sent : o.sent()) {
+            ElectionMessage message = (ElectionMessage) sent.message();
+            node.boots.put(message.boot(), world.incarnation(o.node()) - 1);
+            if (message.body() instanceof ElectionMessage.Vote vote) {
+                steps.add(List.of("SendVote", term(vote.term())));
+            } else if (message.body() instanceof ElectionMessage.VoteGranted granted) {
+                int boot = node(sent.to()).boots.getOrDefault(granted.toBoot(), 0);
+                steps.add(List.of("Grant", sent.to(), term(granted.term()), boot));
+            } else if (message.body() instanceof ElectionMessage.Heartbeat beat) {
+                steps.add(List.of("SendHeartbeat", term(beat.term())));
+            } else if (message.body() instanceof ElectionMessage.HeartbeatAck ack) {
+                steps.add(List.of("Ack", sent.to(), term(ack.term())));
+            } else if (message.body() instanceof ElectionMessage.HandOff handOff && handOff.nextTerm() > 0) {
+                steps.add(List.of("Bequeath", sent.to(), term(handOff.nextTerm())));
+            }
+        }
+        return steps;
+    }
+
+    private long term(long term) {
+        if (term > MAX_TERM) {
+            throw new OutsideModel("terms above " + MAX_TERM + " are not validated");
+        }
+        highestTerm = Math.max(highestTerm, term);
+        return term;
+    }
+
+    @Override
+    Map<String, Long> limits() {
+        return Map.of("MaxT", highestTerm, "MaxRestart", restarts);
+    }
+}

@@ -1,0 +1,197 @@
+package dev.regente.sim.tla;
+
+import dev.regente.election.kernel.Event.Started;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.Body;
+import dev.regente.election.protocol.RegisterRow;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Names the steps of {@code Register.tla} that the events of the lease store and its candidates stand for; {@code
+ * RegisterTrace.tla} gives them their meaning. A tick of the model is one microsecond.
+ */
+final class RegisterRecording extends Recording {
+    static final long TICK_NANOS = 1_000;
+
+    /** The part of a candidate's state that the model has too, under the model's names. A row is term, holder, process, version. */
+    private record State(List<Object> know, List<Object> want, long top, long ver, long hold) {}
+
+    private static final class Candidate {
+        State state = new State(FIRST, FIRST, 0, 0, 0);
+        /** The number of the request whose answer it waits for; 0 if none. */
+        long awaited;
+        /** The event that sent this request. */
+        long requestedAt;
+
+        long clockOffset;
+    }
+
+    private static final List<Object> FIRST = List.of(0L, 0, 0L, 0L);
+
+    private final long leaseTicks;
+    private final DurableRecords disk = new DurableRecords("row");
+    private final Map<NodeId, Candidate> candidates = new TreeMap<>();
+    /** The model's number of each random identity. */
+    private final Map<Long, Long> processes = new TreeMap<>();
+    /** The event of the store that sent each answer, by the number of the message. */
+    private final Map<Long, Event> answers = new TreeMap<>();
+
+    private List<Object> row = FIRST;
+    private long restarts;
+    private long highestVersion;
+    private long highestFloor;
+
+    RegisterRecording(long leaseTicks) {
+        this.leaseTicks = leaseTicks;
+    }
+
+    @Override
+    void observe(Occurrence o, World world) {
+        if (o.event() == null && o.kind() != Occurrence.Kind.CRASHED) {
+            return;
+        }
+        if (o.node().equals(world.nodes().get(world.nodes().size() - 1))) {
+            store(o, world);
+        } else if (o.event() != null) {
+            candidate(o, world);
+        }
+    }
+
+    private void store(Occurrence o, World world) {
+        List<List<Object>> steps = new ArrayList<>();
+        for (Value record : disk.advance(o, world)) {
+            RegisterRow written = RegisterRow.fromValue(record);
+            if (written.isHolderUnknown()) {
+                processes.put(written.identity(), ++restarts);
+            }
+            row = row(written);
+            steps.add(written.isHolderUnknown() ? List.of("Delete") : List.of("Write", row));
+        }
+        if (!steps.isEmpty() || !o.sent().isEmpty()) {
+            Event event = new Event(o, steps, Tla.fields("state", Tla.fields("row", row)));
+            o.sent().forEach(answer -> answers.put(answer.number(), event));
+            add(event);
+        }
+    }
+
+    private void candidate(Occurrence o, World world) {
+        List<List<Object>> steps = new ArrayList<>();
+        long offset = world.localNanos(o.node(), o.atNanos()) - o.atNanos();
+        if (o.event() instanceof Started<?> started) {
+            boolean restarted = world.incarnation(o.node()) > 1;
+            processes.put(started.identity(), restarted ? ++restarts : 0);
+            candidates.put(o.node(), new Candidate());
+            candidates.get(o.node()).clockOffset = offset;
+            if (restarted) {
+                steps.add(List.of("Restart"));
+            }
+        }
+        Candidate node = candidates.get(o.node());
+        if (offset != node.clockOffset) {
+            throw new OutsideModel("the model has no clocks that drift, jump or stop");
+        }
+        Value.Rec roles = ((Value.Rec) world.kernel(o.node(), o.part()).save()).rec("roles");
+        Value.Rec access = roles.rec("access");
+        State after = new State(
+                row(access.get("row")),
+                row(access.get("wanted")),
+                access.num("highestTerm"),
+                access.num("highestVersion"),
+                roles.rec("lead").num("token"));
+        long awaited = access.flag("waiting") ? access.num("request") : 0;
+        receives(o, node, after, awaited != node.awaited, steps);
+        acts(o, node.state, after, steps);
+        if (!steps.isEmpty() || !after.equals(node.state)) {
+            long endNanos = roles.rec("lead").num("endNanos") - offset;
+            long lease = after.hold() == 0 ? 0 : Math.max(0, endNanos / TICK_NANOS - o.atNanos() / TICK_NANOS);
+            add(new Event(o, steps, Tla.fields("state", after, "lease", lease)));
+        }
+        highestVersion = Math.max(highestVersion, after.ver());
+        node.state = after;
+        node.requestedAt = awaited == node.awaited ? node.requestedAt : o.index();
+        node.awaited = awaited;
+    }
+
+    /** Adds the step by which a candidate learns something. A message that it ignores, or that tells it nothing, is none. */
+    private void receives(Occurrence o, Candidate node, State after, boolean isAnswered, List<List<Object>> steps) {
+        ElectionMessage message = (ElectionMessage) o.message();
+        Body body = message == null ? null : message.body();
+        boolean isNews = !after.know().equals(node.state.know());
+        if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
+            // only now it is known which of the answers under way is the one of the model
+            Event sent = answers.get(o.messageNumber());
+            if (sent.index() < node.requestedAt && answer.request() == node.awaited) {
+                steps.add(List.of(
+                        "Stray", row(answer.row()))); // to an earlier process, whose request had the same number
+            } else {
+                sent.steps().add(List.of("Answer", o.node()));
+            }
+            steps.add(List.of("Learn"));
+        } else if (body instanceof ElectionMessage.HoldsRow held && (isNews || after.hold() != node.state.hold())) {
+            steps.add(List.of("Hear", row(held.row())));
+        } else if (body instanceof ElectionMessage.ReleasesRow released && isNews) {
+            steps.add(List.of("HearRelease", o.from(), processes.get(message.identity()), row(released.row())));
+        } else if (after.top() > node.state.top()) {
+            highestFloor = Math.max(highestFloor, after.top());
+            steps.add(List.of("Raise", after.top()));
+        }
+    }
+
+    /** Adds the end of a leadership and the writes, which follow what was received. */
+    private void acts(Occurrence o, State before, State after, List<List<Object>> steps) {
+        List<List<Object>> writes = new ArrayList<>();
+        for (Occurrence.Sent sent : o.sent()) {
+            if (((ElectionMessage) sent.message()).body() instanceof ElectionMessage.ChangeRow change
+                    && change.next() != null) {
+                List<Object> write = List.of(change.next().holder() == null ? "Release" : "Hold");
+                if (writes.isEmpty()) {
+                    writes.add(write); // one release may send two requests
+                }
+                writes.add(List.of("SendWrite", row(change.expected()), row(change.next())));
+            }
+        }
+        boolean learns = steps.contains(List.of("Learn"));
+        boolean resigns = !learns && writes.contains(List.of("Release"));
+        if (after.hold() == 0 && (before.hold() > 0 || learns) && !resigns) {
+            steps.add(List.of("EndIfLeading"));
+        }
+        steps.addAll(writes);
+    }
+
+    private List<Object> row(Value rowOrNone) {
+        return rowOrNone instanceof Value.Rec ? row(RegisterRow.fromValue(rowOrNone)) : FIRST;
+    }
+
+    private List<Object> row(RegisterRow row) {
+        int holder = row.holder() == null ? 0 : row.holder().number();
+        return List.of(row.term(), holder, processes.getOrDefault(row.identity(), 0L), row.version());
+    }
+
+    /** Leaves out the answers that nobody used, and puts the time that has passed before each event. */
+    @Override
+    List<Event> events() {
+        List<Event> events = new ArrayList<>(super.events());
+        events.removeIf(event -> event.steps().isEmpty() && !event.fields().containsKey("lease"));
+        long now = 0;
+        for (Event event : events) {
+            long passed = event.atNanos() / TICK_NANOS - now;
+            now += passed;
+            if (passed > 0) {
+                event.steps().add(0, List.of("Tick", Math.min(passed, leaseTicks)));
+            }
+        }
+        return events;
+    }
+
+    @Override
+    Map<String, Long> limits() {
+        return Map.of("MaxVer", highestVersion, "MaxFloor", highestFloor, "MaxRestart", restarts);
+    }
+}

@@ -1,0 +1,178 @@
+package dev.regente.sim.tla;
+
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.run.ScenarioRun;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Checks runs against a model, all in one process of TLC. {@code docs/spec/trace/Validation.tla} describes how. */
+public final class Validation {
+    static final String MODULE = "Validation";
+
+    private static final Pattern PROGRESS =
+            Pattern.compile("(?m)^\"run \\d+ event (\\d+) steps (\\d+) before (.*) ### after (.*)\"\\r?$");
+    private static final Pattern ERROR =
+            Pattern.compile("(?m)^(Error:|\\*\\*\\* ?(Parse )?Error|Semantic error|Lexical|Cannot find)");
+    private static final int ERROR_LINES = 15;
+
+    /** How a run compares with the model. */
+    public enum Result {
+        /** It is a behaviour of the model. */
+        ACCEPTED,
+        /** One of its events is no step of the model. */
+        REJECTED,
+        /** It is a behaviour of the model up to a fault that the model does not describe. */
+        INCOMPLETE
+    }
+
+    /**
+     * The verdict on a run.
+     *
+     * @param events the number of accepted events, without those that cannot concern the model
+     * @param lines why it is rejected or incomplete; empty if it is accepted
+     * @param violation the first property that the simulator found violated; null if none
+     */
+    public record Verdict(String name, Result result, int events, List<String> lines, String violation) {}
+
+    private record Run(String name, List<Recording.Event> events, String outside, String violation) {}
+
+    private final Mapping mapping;
+    private final List<Run> runs = new ArrayList<>();
+    private final Map<String, Long> limits = new TreeMap<>();
+    private long events;
+
+    /** Creates a validation without runs. */
+    public Validation(Mapping mapping) {
+        this.mapping = mapping;
+    }
+
+    /**
+     * Records a run.
+     *
+     * @param simulation runs it with this checker
+     */
+    public void add(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
+        Recording recording = mapping.newRecording();
+        ScenarioRun.Outcome outcome = simulation.apply(recording);
+        String violation = outcome.violations().isEmpty() ? null : outcome.firstFailure();
+        Run run = new Run(name, recording.events(), recording.outside().orElse(null), violation);
+        events += 1 + run.events().size();
+        if (events > Recording.MAX_EVENTS) {
+            throw new IllegalArgumentException("with " + name + " there are more than " + Recording.MAX_EVENTS
+                    + " events to validate; take fewer seeds at a time");
+        }
+        runs.add(run);
+        recording.limits().forEach((constant, limit) -> limits.merge(constant, limit, Math::max));
+    }
+
+    /**
+     * Writes the modules to a directory, runs TLC there, and returns a verdict for each run.
+     *
+     * @throws IllegalArgumentException if TLC reports an error, such as one in a user's mapping
+     */
+    public List<Verdict> check(Tlc tlc, Path directory) throws IOException {
+        write(directory);
+        String output = tlc.run(directory, MODULE);
+        // a model with several initial states prints the same report for each
+        List<MatchResult> progress =
+                PROGRESS.matcher(output).results().limit(runs.size()).toList();
+        if (progress.size() != runs.size() || !output.contains("No error has been found")) {
+            int from = ERROR.matcher(output)
+                    .results()
+                    .mapToInt(MatchResult::start)
+                    .findFirst()
+                    .orElse(0);
+            throw new IllegalArgumentException("TLC has reached no verdict:\n"
+                    + output.substring(from).lines().limit(ERROR_LINES).collect(Collectors.joining("\n")));
+        }
+        List<Verdict> verdicts = new ArrayList<>();
+        for (int i = 0; i < runs.size(); i++) {
+            verdicts.add(verdict(runs.get(i), progress.get(i)));
+        }
+        return verdicts;
+    }
+
+    private void write(Path directory) throws IOException {
+        StringBuilder data = new StringBuilder();
+        List<String> names = new ArrayList<>();
+        for (Run run : runs) {
+            names.add("TraceRun" + (names.size() + 1));
+            data.append(names.get(names.size() - 1))
+                    .append(" == <<")
+                    .append(run.events().stream()
+                            .map(event -> "\n  " + event.toTla())
+                            .collect(Collectors.joining(",")))
+                    .append(">>\n");
+        }
+        Map<String, String> files = new TreeMap<>(mapping.files());
+        files.put(
+                MODULE + ".tla",
+                Mapping.resource("trace/" + MODULE + ".tla")
+                        .replace("EXTENDS Mapping,", "EXTENDS " + mapping.module() + ",")
+                        .replace("TraceRuns == <<>>", data + "TraceRuns == <<" + String.join(", ", names) + ">>"));
+        StringBuilder configuration = new StringBuilder(mapping.configuration()).append('\n');
+        limits.forEach((constant, limit) -> configuration.append("CONSTANT " + constant + " = " + limit + "\n"));
+        files.put(
+                MODULE + ".cfg",
+                configuration + "INIT TraceInit\nNEXT TraceNext\nCONSTRAINT TraceProgress\n"
+                        + "CHECK_DEADLOCK FALSE\n");
+        for (Map.Entry<String, String> file : files.entrySet()) {
+            Files.writeString(directory.resolve(file.getKey()), file.getValue(), StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    private static Verdict verdict(Run run, MatchResult progress) {
+        int accepted = Math.max(0, Integer.parseInt(progress.group(1)) - 1);
+        if (accepted < run.events().size()) {
+            List<String> lines = rejection(run.events().get(accepted), progress);
+            return new Verdict(run.name(), Result.REJECTED, accepted, lines, run.violation());
+        }
+        return run.outside() == null
+                ? new Verdict(run.name(), Result.ACCEPTED, accepted, List.of(), run.violation())
+                : new Verdict(run.name(), Result.INCOMPLETE, accepted, List.of(run.outside()), run.violation());
+    }
+
+    private static List<String> rejection(Recording.Event event, MatchResult progress) {
+        int taken = Integer.parseInt(progress.group(2));
+        List<List<Object>> steps = event.steps();
+        List<String> lines = new ArrayList<>(List.of("event " + event.index() + ": " + event.text()));
+        if (taken < steps.size()) {
+            lines.add("the model cannot take the step " + describe(steps.subList(taken, taken + 1))
+                    + (taken == 0 ? "" : " after " + describe(steps.subList(0, taken))));
+        } else if (steps.isEmpty()) {
+            lines.add("no steps of the model lead to the state of the kernel");
+        } else {
+            lines.add("the states differ after " + describe(steps));
+        }
+        lines.add("model before: " + unquoted(progress.group(3)));
+        if (taken > 0 && !steps.isEmpty()) {
+            lines.add("model after:  " + unquoted(progress.group(4)));
+        }
+        Object lease = event.fields().get("lease");
+        lines.add("kernel after: " + Tla.of(event.fields().get("state")) + (lease == null ? "" : ", lease " + lease));
+        return lines;
+    }
+
+    private static String describe(List<List<Object>> steps) {
+        return steps.stream()
+                .map(step -> step.get(0)
+                        + (step.size() == 1
+                                ? ""
+                                : step.stream().skip(1).map(Tla::of).collect(Collectors.joining(", ", "(", ")"))))
+                .collect(Collectors.joining(", "));
+    }
+
+    private static String unquoted(String text) {
+        return text.replace("\\\"", "\"");
+    }
+}

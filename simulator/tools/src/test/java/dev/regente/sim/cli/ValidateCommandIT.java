@@ -1,0 +1,103 @@
+package dev.regente.sim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ValidateCommandIT extends CommandTest {
+    private static final Path DOCS = Path.of(System.getProperty("regente.home", "../.."), "docs");
+    private static final Path EXAMPLE = DOCS.resolve("spec/example");
+
+    @TempDir
+    private Path folder;
+
+    /** The page shows this output, and the files of the example. */
+    @Test
+    void exampleOfThePageIsAcceptedAndItsMistakeRejected() throws IOException {
+        String source = EXAMPLE.resolve("Voter.java").toString();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-d", folder.toString(), source))
+                .isZero();
+        String scenario = EXAMPLE.resolve("vote.yaml").toString();
+        String mapping = "--mapping=" + EXAMPLE.resolve("VoteTrace.tla");
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        try (URLClassLoader own = new URLClassLoader(new URL[] {folder.toUri().toURL()}, before)) {
+            thread.setContextClassLoader(own);
+            assertThat(sim("validate", scenario, mapping, "--seeds=1..100"))
+                    .as("%s%s", out, err)
+                    .isZero();
+            assertThat(sim("validate", scenario, mapping, "--set=cluster.settings.votes-twice=true"))
+                    .isEqualTo(1);
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+        String page = Files.readString(DOCS.resolve("simulator/trace-validation.md"));
+        assertThat(out.toString().lines()).allSatisfy(line -> assertThat(page).contains(line));
+        List<String> module = Files.readAllLines(EXAMPLE.resolve("VoteTrace.tla"));
+        assertThat(page).contains(String.join("\n", module));
+    }
+
+    @Test
+    void recordedRunIsCheckedUpToAFaultThatTheModelLacks() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("wipe.yaml"), """
+                until: 3s
+                cluster: { safety: tokens }
+                faults: [{ at: 1s, crash: 1 }, { at: 1.5s, wipe: 1 }, { at: 2s, restart: 1 }]
+                """);
+        String run = folder.resolve("wipe.run").toString();
+        sim("run", scenario.toString(), "--record", run);
+        Path kept = folder.resolve("kept");
+        assertThat(sim("validate", run, "--out=" + kept)).isEqualTo(2);
+        assertThat(out.toString())
+                .contains("at 2.000000 s on n1: the model has no disks that lose durable records")
+                .contains("0 of 1 runs accepted, 0 rejected, 1 not checked to the end");
+        assertThat(kept.resolve("Validation.tla")).content().contains("\"Activate\"");
+    }
+
+    @Test
+    void errorInAMappingIsShownAndIsNoVerdict() throws IOException {
+        Path mapping = Files.writeString(folder.resolve("Wrong.tla"), """
+                ---- MODULE Wrong ----
+                VARIABLE vars
+                Init == vars = 0
+                Step(e, k) == FALSE
+                Matches(e, k) == e.state.noSuchField = 1
+                Show(e) == vars
+                ====
+                """);
+        Files.writeString(folder.resolve("Wrong.cfg"), "");
+        assertThat(sim("validate", "principal-returns", "--set=until=1s", "--mapping=" + mapping))
+                .isEqualTo(2);
+        assertThat(err.toString()).contains("TLC has reached no verdict", "noSuchField");
+        assertThat(out.toString()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "cluster: { safety: classic } | --seed=1 | name your own with --mapping",
+                "cluster: { algorithm: raft-like } | --seed=1 | name your own with --mapping",
+                "cluster: { initial-leader: 2 } | --seed=1 | initial-leader",
+                "faults: [{ at: 1s, restart: 1, as: 2 }] | --seed=1 | under the id of another",
+                "cluster: { algorithm: database } | --set=clocks.drift=100ppm | no clock drift",
+                "until: 1s | --tlc=no-such.jar | mvn dependency:get",
+                "until: 1s | --mapping=NoSuch.tla | there is no file or directory NoSuch.tla",
+                "until: 1s | --seeds=5..4 | from a smaller to a larger"
+            })
+    void whatCannotBeValidatedIsRefused(String yaml, String option, String message) throws IOException {
+        Path scenario = Files.writeString(folder.resolve("refused.yaml"), yaml);
+        assertThat(sim("validate", scenario.toString(), option)).isEqualTo(2);
+        assertThat(err.toString()).contains(message);
+    }
+}
