@@ -23,11 +23,11 @@ import org.slf4j.LoggerFactory;
  * The lifecycle of a node and its elections, behind {@link Election} and {@link ElectionNode}. Each start, and each recovery from a
  * failure such as an {@link OutOfMemoryError}, creates a new {@link Generation}; at most one runs at a time.
  *
- * <pre>
+ * <pre>{@code
  * NEW, STOPPED --start--> STARTING --> RUNNING <--> RECOVERING
  *                                      RUNNING --> HALTED --stop--> STOPPED
  * STARTING, RUNNING, RECOVERING --stop--> STOPPING --> STOPPED
- * </pre>
+ * }</pre>
  *
  * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
  */
