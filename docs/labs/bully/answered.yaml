@@ -3,4 +3,4 @@ until: 10s
 cluster: { nodes: 5, heartbeat: 100ms, timeout: 500ms, detector: perfect, down: [5] }
 network: { latency: { uniform: [1ms, 20ms] } }
 faults: [{ at: 200ms, crash: 4 }]
-expect: { always: [not messages(Election 1000), not leads(1), not leads(2)] }
+expect: { always: [not messages(any 400), not leads(1), not leads(2)] }

@@ -1,5 +1,6 @@
 title: { en: Bully, and nodes that crash, pt: Bully e nós que caem }
 kernel: Bully
+follows: leader
 tests:
   - name: { en: all start, pt: todos começam }
     hint:
@@ -43,11 +44,11 @@ tests:
     leader: highest
   - name: { en: the highest returns, pt: o maior volta }
     hint:
-      en: A node that starts again is told to start an election, and takes the lead back. Does the old leader follow it?
-      pt: Um nó que volta é avisado para começar uma eleição, e retoma a liderança. O líder antigo o segue?
+      en: A node that starts again is told to start an election, and takes the lead back. Does the old leader follow it? In every second run, node 5 starts while node 4 waits for its answer; then node 4 must stop waiting.
+      pt: Um nó que volta é avisado para começar uma eleição, e retoma a liderança. O líder antigo o segue? Em uma de cada duas execuções, o nó 5 começa enquanto o nó 4 espera sua resposta; então o nó 4 deve parar de esperar.
     points: 10
-    scenario: returns.yaml
-    runs: 5
+    scenario: [returns.yaml, joins.yaml]
+    runs: 10
     leader: highest
   - name: { en: a lower node returns, pt: um nó menor volta }
     hint:

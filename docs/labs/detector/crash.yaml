@@ -1,6 +1,6 @@
 name: a node crashes
 until: 4s
-cluster: { nodes: 5, heartbeat: 100ms, timeout: 500ms }
+cluster: { ids: [2, 5, 1, 4, 3], heartbeat: 100ms, timeout: 500ms }
 network: { latency: { uniform: [1ms, 20ms] } }
 faults: [{ at: 2s, crash: 5 }]
 expect:

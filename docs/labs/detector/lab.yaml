@@ -1,5 +1,6 @@
 title: { en: A failure detector, pt: Um detector de falhas }
 kernel: Detector
+follows: trusted
 tests:
   - name: { en: nobody is suspected, pt: ninguém é suspeito }
     hint:
@@ -10,11 +11,11 @@ tests:
     leader: highest
   - name: { en: a crash is noticed, pt: uma queda é notada }
     hint:
-      en: Each node publishes ElectionNotice.Suspected within a second, once, and follows the highest node that it does not suspect.
-      pt: Cada nó publica ElectionNotice.Suspected em até um segundo, uma vez, e segue o maior nó de que não suspeita.
+      en: Each node publishes ElectionNotice.Suspected within a second, once, and follows the highest node that it does not suspect. That is the node itself if it hears nobody.
+      pt: Cada nó publica ElectionNotice.Suspected em até um segundo, uma vez, e segue o maior nó de que não suspeita. Se ele não ouve ninguém, é o próprio nó.
     points: 20
-    scenario: crash.yaml
-    runs: 2
+    scenario: [crash.yaml, alone.yaml]
+    runs: 4
     leader: highest
   - name: { en: a node that returns is trusted, pt: um nó que volta recebe confiança }
     hint:

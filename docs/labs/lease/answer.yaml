@@ -1,18 +1,19 @@
 name: nodes 1 and 2 do not hear each other, and node 3 hears both
-until: 6s
+until: 30s
 cluster: { nodes: 3, heartbeat: 100ms, timeout: 500ms, down: [2] }
 network: { latency: { uniform: [1ms, 5ms] } }
 faults:
-  # a node with a slow clock waits longer: node 1 is elected first
+  # a node with a slow clock waits longer: node 1 is elected first, or the run ends
   - { at: 0s, cut: 1--2 }
   - { at: 510ms, drift-clock: 3, by: -50% }
-  - { at: 0s, match: AskVote 3->any, do: drop }
+  - { when: elected(3), crash: all }
   - { when: elected(1), drift-clock: 3, by: 0% }
   # a clock that jumps ends the wait for a leader: node 2 asks for votes
   - { when: elected(1), after: 600ms, restart: 2 }
   - { when: elected(1), after: 620ms, jump-clock: 2, by: 5s }
   - { when: elected(1), after: 650ms, jump-clock: 2, by: 5s }
   - { when: elected(1), after: 680ms, jump-clock: 2, by: 5s }
+  - { when: elected(1), after: 5s, crash: all }
 expect:
   always: [not two-self-styled-leaders, not lead-without-end]
   sometimes: [elected, sent(any)]

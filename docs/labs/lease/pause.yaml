@@ -7,4 +7,4 @@ faults: [{ at: 2s, pause: leader, for: 3s }]
 expect:
   always: [not two-self-styled-leaders, not lead-without-end]
   sometimes: [sent(any)]
-  holds-at: { 50ms: [not leader-changes(1)] }
+  holds-at: { 50ms: [not leader-changes(1)], 5100ms: [not no-leader] }

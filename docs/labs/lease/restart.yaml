@@ -1,12 +1,12 @@
 name: node 3 has made a promise to node 1, and starts again
-until: 6s
+until: 30s
 cluster: { nodes: 3, heartbeat: 100ms, timeout: 500ms, down: [2] }
 network: { latency: { uniform: [1ms, 5ms] } }
 faults:
-  # a node with a slow clock waits longer: node 1 is elected first
+  # a node with a slow clock waits longer: node 1 is elected first, or the run ends
   - { at: 0s, cut: 1--2 }
   - { at: 510ms, drift-clock: 3, by: -50% }
-  - { at: 0s, match: AskVote 3->any, do: drop }
+  - { when: elected(3), crash: all }
   - { when: elected(1), drift-clock: 3, by: 0% }
   - { when: elected(1), after: 1s, cut: 1->3 }
   - { when: elected(1), after: 1s, crash: 3, for: 5ms }
@@ -16,6 +16,7 @@ faults:
   - { when: elected(1), after: 940ms, jump-clock: 2, by: 5s }
   - { when: elected(1), after: 1020ms, jump-clock: 2, by: 5s }
   - { when: elected(1), after: 1200ms, jump-clock: 2, by: 5s }
+  - { when: elected(1), after: 5s, crash: all }
 expect:
   always: [not two-self-styled-leaders, not lead-without-end]
   sometimes: [elected, sent(any)]

@@ -1,12 +1,14 @@
 title: { en: A replicated log, pt: Um log replicado }
 kernel: Log
+follows: leader
 tests:
   - name: { en: all nodes record each sale once, pt: todos os nós registram cada venda uma vez }
     hint:
-      en: The leader appends a sale and sends it; the followers store it and answer. How do they learn that it is committed? Clients send each sale more than once.
-      pt: O líder acrescenta a venda ao log e a manda; os seguidores a gravam e respondem. Como eles ficam sabendo que ela foi confirmada? Os clientes mandam cada venda mais de uma vez.
+      en: The leader appends a sale and sends it; the followers store it and answer. How do they learn that it is committed? Clients send each sale more than once. Two of three nodes are enough, even if an answer is lost.
+      pt: O líder acrescenta a venda ao log e a manda; os seguidores a gravam e respondem. Como eles ficam sabendo que ela foi confirmada? Os clientes mandam cada venda mais de uma vez. Dois de três nós bastam, mesmo que uma resposta se perca.
     points: 15
-    runs: 3
+    scenario: [scenario.yaml, minority.yaml]
+    runs: 6
     sales: [1200ms, 1201ms, 1500ms, 2s]
   - name: { en: a majority has it on disk, pt: uma maioria a tem no disco }
     hint:

@@ -1,12 +1,14 @@
 title: { en: Majorities and terms, pt: Maiorias e mandatos }
 kernel: Majority
+follows: leader
 tests:
   - name: { en: three nodes elect one, pt: três nós elegem um }
     hint:
-      en: Nodes wait for different times, so that one is a candidate first. It leads with two votes, in its term, and its heartbeats keep the others from becoming candidates.
-      pt: Os nós esperam tempos diferentes, para que um se candidate primeiro. Com dois votos ele lidera, no seu mandato, e seus batimentos impedem que os outros se candidatem.
+      en: Nodes wait for different times, so that one is a candidate first. It leads with two votes, in its term, and its heartbeats keep the others from becoming candidates. It sends them every setting.heartbeatNanos(), no more and no less, and one lost answer does not end its leadership.
+      pt: Os nós esperam tempos diferentes, para que um se candidate primeiro. Com dois votos ele lidera, no seu mandato, e seus batimentos impedem que os outros se candidatem. Ele os manda a cada setting.heartbeatNanos(), nem mais nem menos, e uma resposta perdida não encerra sua liderança.
     points: 10
-    runs: 10
+    scenario: [scenario.yaml, lost.yaml]
+    runs: 12
     leader: agreed
   - name: { en: one vote in a term, pt: um voto em cada mandato }
     hint:
@@ -38,11 +40,11 @@ tests:
     runs: 6
   - name: { en: the smaller side has no leader, pt: o lado menor não tem líder }
     hint:
-      en: Node 1 leads, and suddenly only node 2 answers. A leader that gets no answers from a majority for a timeout steps down. The three others elect a leader.
-      pt: O nó 1 lidera, e de repente só o nó 2 responde. Um líder que não recebe respostas de uma maioria por um timeout deixa a liderança. Os outros três elegem um líder.
+      en: Node 1 leads, and suddenly only node 2 answers. A leader that gets no answers from a majority for a timeout steps down. The three others elect a leader. In other runs, its followers are in a higher term, or their answers are from a lower one. Such answers do not count. After stepping down, it waits for a leader like any node.
+      pt: O nó 1 lidera, e de repente só o nó 2 responde. Um líder que não recebe respostas de uma maioria por um timeout deixa a liderança. Os outros três elegem um líder. Em outras execuções, seus seguidores estão em um mandato maior, ou as respostas deles são de um menor. Essas respostas não contam. Depois de deixar a liderança, ele espera um líder como qualquer nó.
     points: 15
-    scenario: split.yaml
-    runs: 4
+    scenario: [split.yaml, bridge.yaml, echo.yaml]
+    runs: 12
   - name: { en: an old vote does not count, pt: um voto antigo não conta }
     hint:
       en: The vote of node 3 for term 1 arrives three seconds late. Node 1 is a candidate in a higher term by then, and alone.
@@ -60,11 +62,11 @@ tests:
     leader: agreed
   - name: { en: a node that joins late, pt: um nó que chega tarde }
     hint:
-      en: Node 3 did not vote in the term of the leader. It must move to this term, and answer, because the leader needs a majority.
-      pt: O nó 3 não votou no mandato do líder. Ele deve passar para esse mandato, e responder, porque o líder precisa de uma maioria.
+      en: Node 3 did not vote in the term of the leader. It must move to this term, and answer, because the leader needs a majority. In every second run it is still writing a vote of an earlier term, which no longer matters.
+      pt: O nó 3 não votou no mandato do líder. Ele deve passar para esse mandato, e responder, porque o líder precisa de uma maioria. Em uma de cada duas execuções ele ainda está escrevendo um voto de um mandato anterior, que já não importa.
     points: 5
-    scenario: joins.yaml
-    runs: 2
+    scenario: [joins.yaml, busy.yaml]
+    runs: 4
     leader: agreed
   - name: { en: a vote survives a crash of five nodes, pt: "um voto sobrevive a uma queda, com cinco nós" }
     hint:

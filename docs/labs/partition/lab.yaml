@@ -1,5 +1,6 @@
 title: { en: A partition, and why two nodes lead, pt: Uma partição, e por que dois nós lideram }
 kernel: Partition
+follows: heard
 tests:
   - name: { en: all follow the highest, pt: todos seguem o maior }
     hint:

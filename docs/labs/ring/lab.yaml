@@ -2,6 +2,7 @@ title: { en: A ring elects a leader, pt: Um anel elege um líder }
 kernel: Ring
 # a node knows only its own number and the next node
 knows: successor
+follows: winner
 tests:
   - name: { en: three nodes follow the highest, pt: três nós seguem o maior }
     hint:

@@ -3,7 +3,7 @@ package dev.regente.labs;
 import java.util.List;
 import java.util.StringJoiner;
 
-/** Writes the workflow with which GitHub Classroom tests and scores each push of a student. */
+/** Writes a GitHub Actions workflow that tests and scores each push of a student. */
 final class ClassroomWorkflow {
     /** Where GitHub Classroom looks for it in a repository. */
     static final String FILE = ".github/workflows/classroom.yml";

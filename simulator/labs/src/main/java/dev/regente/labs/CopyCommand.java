@@ -36,7 +36,7 @@ final class CopyCommand extends LabCommand.Base {
         }
         Set<String> names = new TreeSet<>(Set.of("lab.yaml", NewCommand.SEARCH));
         for (JsonNode test : new YAMLMapper().readTree(files.text("lab.yaml")).path("tests")) {
-            names.add(NewCommand.scenario(test));
+            names.addAll(Lab.scenarioFiles(test));
         }
         for (String language : new String[] {"en/", "pt/"}) {
             names.add(language + "README.md");

@@ -28,7 +28,7 @@ final class GradeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "DIR",
-            description = "The submissions, as Moodle or Canvas names them, or one for each student.")
+            description = "The submissions, as Moodle, Canvas or Gradescope names them, or one for each student.")
     private Path submissions;
 
     @Option(
@@ -126,7 +126,10 @@ final class GradeCommand extends LabCommand.Base {
         if (secret != null && !Files.isReadable(secret)) {
             throw new IllegalArgumentException(words.say("no-file", secret));
         }
-        List<Submission> all = Files.isDirectory(submissions) ? Submission.in(submissions, target) : List.of();
+        GradescopeExport export = GradescopeExport.in(submissions);
+        List<Submission> all = export != null
+                ? export.submissions()
+                : Files.isDirectory(submissions) ? Submission.in(submissions, target) : List.of();
         if (all.isEmpty()) {
             throw new IllegalArgumentException(words.say("no-submissions", submissions));
         } else if (only != null) {
@@ -135,7 +138,7 @@ final class GradeCommand extends LabCommand.Base {
         if (ToolProvider.getSystemJavaCompiler() == null) {
             throw new IllegalArgumentException(words.say("needs-jdk", System.getProperty("java.home")));
         }
-        List<Submission> judged = judged(all, lateness, grades, words);
+        List<Submission> judged = judged(all, lateness, grades, export, words);
         byte[] key = secret == null ? new byte[0] : Files.readAllBytes(secret);
         Results results = new Results(target.resolve("results"), tests, key, words);
         Gradebook book = new Gradebook(target, tests, judged, words, err());
@@ -160,12 +163,13 @@ final class GradeCommand extends LabCommand.Base {
     }
 
     /** Finds out which submissions are late, and warns once if the sheet does not tell. */
-    private List<Submission> judged(List<Submission> all, Lateness lateness, GradeSheet dates, Words words)
+    private List<Submission> judged(
+            List<Submission> all, Lateness lateness, GradeSheet dates, GradescopeExport export, Words words)
             throws IOException {
         if (deadline == null) {
             return all.stream().map(each -> each.judged(lateness, null)).toList();
         }
-        SubmissionTimes times = SubmissionTimes.of(all, dates);
+        SubmissionTimes times = SubmissionTimes.of(all, dates, export == null ? Map.of() : export.dates());
         String warning = times.warning(words);
         if (warning != null) {
             err().println(warning);

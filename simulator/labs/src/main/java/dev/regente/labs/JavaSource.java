@@ -84,7 +84,9 @@ record JavaSource(
                 i++;
                 continue;
             } else if (text.startsWith("//", i)) {
-                i = orEnd(text, text.indexOf('\n', i), 0);
+                while (i < text.length() && !isLineEnd(text.charAt(i))) {
+                    i++;
+                }
                 continue;
             } else if (text.startsWith("/*", i)) {
                 i = orEnd(text, text.indexOf("*/", i + 2), 2);
@@ -107,6 +109,10 @@ record JavaSource(
         return tokens;
     }
 
+    private static boolean isLineEnd(char c) {
+        return c == '\n' || c == '\r';
+    }
+
     private static int orEnd(String text, int found, int length) {
         return found < 0 ? text.length() : found + length;
     }
@@ -117,7 +123,7 @@ record JavaSource(
                 return i + quote.length();
             } else if (text.charAt(i) == '\\') {
                 i++;
-            } else if (oneLine && text.charAt(i) == '\n') {
+            } else if (oneLine && isLineEnd(text.charAt(i))) {
                 return i;
             }
         }

@@ -118,10 +118,11 @@ final class Judge {
         kernels.begin(lab, test, seed);
         StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
         RunningNodes runningNodes = new RunningNodes();
+        Scenario scenario = scenario(test, seed);
         List<Checker> all = new ArrayList<>(watchers);
+        all.add(new FollowCheck(lab.follows(), scenario.cluster()));
         all.addAll(List.of(runningNodes, system.successorCheck, system.clients));
-        ScenarioRun.Outcome outcome =
-                new ScenarioRun(system, scenario(test, seed)).run(Choices.seeded(seed), all, MAX_EVENTS);
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.end();
         String reason = reason(test, outcome, runningNodes);
         return new Run(outcome, reason == null ? system.clients.missing() : reason);
@@ -131,11 +132,11 @@ final class Judge {
         List<ScenarioSetting> settings = new ArrayList<>();
         test.settings().forEach(each -> settings.add(inTurn(each, seed)));
         settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
-        Scenario scenario = test.scenario().scenario(settings);
+        Scenario scenario = test.scenario(seed).scenario(settings);
         if (test.randomIds()) {
             settings.add(new ScenarioSetting(
                     "cluster.ids", ids(scenario.cluster().ids().size(), seed).toString()));
-            scenario = test.scenario().scenario(settings);
+            scenario = test.scenario(seed).scenario(settings);
         }
         return scenario.withSeed(seed);
     }

@@ -216,6 +216,7 @@ final class KernelHost {
         for (int left = wire.integer(); left > 0; left--) {
             settings.put(wire.text(), wire.text());
         }
+        List<NodeId> neighbours = Value.rec("").with("all", wire.value()).nodes("all");
         return new Setting(
                 self,
                 nodes,
@@ -225,7 +226,8 @@ final class KernelHost {
                 leader == 0 ? null : NodeId.of(leader),
                 timeout,
                 heartbeat,
-                settings);
+                settings,
+                neighbours);
     }
 
     private Event<Object> event() throws IOException {

@@ -78,7 +78,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
             }
             (rehearsed ? Op.REHEARSE : Op.BEGIN).write(wire);
             if (rehearsed) {
-                lab.writeVisible(test, wire);
+                lab.writeVisible(test, seed, wire);
                 wire.number(seed).flush();
             } else {
                 wire.flag(test.search() != null);
@@ -242,6 +242,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         for (Map.Entry<String, String> each : setting.settings().entrySet()) {
             wire.text(each.getKey()).text(each.getValue());
         }
+        wire.value(Value.nodes(setting.neighbours()));
     }
 
     @Override

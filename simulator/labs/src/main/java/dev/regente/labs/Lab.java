@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -21,10 +22,11 @@ import java.util.Set;
  * @param name the name of its directory
  * @param kernel the simple name of the class that the student writes
  * @param successorOnly whether a node knows only itself and its successor, as on a ring
+ * @param follows whom a node may follow at any moment of a run
  */
-record Lab(String name, Text title, String kernel, boolean successorOnly, List<Test> tests) {
+record Lab(String name, Text title, String kernel, boolean successorOnly, FollowCheck.Rule follows, List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
-    private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "tests");
+    private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "follows", "tests");
     private static final int MAX_STATES = 1_000_000;
     private static final Set<String> TEST_KEYS = Set.of(
             "name",
@@ -77,7 +79,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
             Text name,
             Text hint,
             int points,
-            ScenarioSource scenario,
+            List<ScenarioSource> scenarios,
             List<ScenarioSetting> settings,
             int runs,
             boolean randomIds,
@@ -86,9 +88,14 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
             List<String> sales,
             Search search,
             boolean hidden) {
+        /** Returns the scenario of the run with this seed: runs take turns. */
+        ScenarioSource scenario(long seed) {
+            return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
+        }
+
         private Test worth(int other) {
             return new Test(
-                    number, name, hint, other, scenario, settings, runs, randomIds, leader, messages, sales, search,
+                    number, name, hint, other, scenarios, settings, runs, randomIds, leader, messages, sales, search,
                     hidden);
         }
     }
@@ -106,6 +113,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
                 title,
                 kernel,
                 successorOnly,
+                follows,
                 tests.stream()
                         .map(test -> test.worth(points.getOrDefault(test.number(), test.points())))
                         .toList());
@@ -115,12 +123,12 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         return tests.stream().mapToInt(Test::points).sum();
     }
 
-    /** Writes what is needed to simulate the runs of a test that students have. */
-    void writeVisible(Test test, Wire wire) throws IOException {
+    /** Writes what is needed to simulate one run of a test that students have. */
+    void writeVisible(Test test, long seed, Wire wire) throws IOException {
         wire.text(kernel)
                 .flag(successorOnly)
-                .text(test.scenario().name())
-                .text(test.scenario().text())
+                .text(test.scenario(seed).name())
+                .text(test.scenario(seed).text())
                 .flag(test.randomIds())
                 .number(test.settings().size());
         for (ScenarioSetting setting : test.settings()) {
@@ -146,9 +154,9 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
             sales.add(wire.text());
         }
         Text none = new Text("", "");
-        Test test =
-                new Test(1, none, none, 0, scenario, settings, 1, randomIds, Leader.NOT_ASKED, -1, sales, null, false);
-        return new Lab("", none, kernel, successorOnly, List.of(test));
+        Test test = new Test(
+                1, none, none, 0, List.of(scenario), settings, 1, randomIds, Leader.NOT_ASKED, -1, sales, null, false);
+        return new Lab("", none, kernel, successorOnly, FollowCheck.Rule.ANY, List.of(test));
     }
 
     /**
@@ -184,11 +192,14 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
                     place + ": kernel is the name of a class, such as Ring, not \"" + kernel + "\"");
         }
         String knows = root.path("knows").asText("all");
+        String follows = choice(
+                place, "follows", root.path("follows").asText("any"), "any", "leader", "winner", "heard", "trusted");
         return new Lab(
                 files.name(),
                 text(place, root, "title"),
                 kernel,
                 choice(place, "knows", knows, "all", "successor").equals("successor"),
+                FollowCheck.Rule.valueOf(follows.toUpperCase(Locale.ROOT)),
                 List.copyOf(tests));
     }
 
@@ -196,7 +207,10 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
         checkKeys(place, node, TEST_KEYS);
         List<ScenarioSetting> settings = new ArrayList<>();
         node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
-        String scenario = node.path("scenario").asText("scenario.yaml");
+        List<ScenarioSource> scenarios = new ArrayList<>();
+        for (String file : scenarioFiles(node)) {
+            scenarios.add(new ScenarioSource(files.name() + "/" + file, files.text(file)));
+        }
         int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
             throw new ScenarioException(place + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
@@ -207,7 +221,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
                 text(place, node, "name"),
                 node.has("hint") ? text(place, node, "hint") : new Text("", ""),
                 node.path("points").asInt(1),
-                new ScenarioSource(files.name() + "/" + scenario, files.text(scenario)),
+                List.copyOf(scenarios),
                 List.copyOf(settings),
                 runs,
                 choice(place, "ids", node.path("ids").asText("given"), "given", "random")
@@ -222,6 +236,13 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, List<T
                 sales(place, node.path("sales")),
                 node.has("search") ? search(place, node.get("search")) : null,
                 node.path("hidden").asBoolean());
+    }
+
+    /** Returns the names of the scenario files of a test in a {@code lab.yaml}. */
+    static List<String> scenarioFiles(JsonNode test) {
+        List<String> names = new ArrayList<>();
+        test.path("scenario").forEach(each -> names.add(each.asText()));
+        return names.isEmpty() ? List.of(test.path("scenario").asText("scenario.yaml")) : names;
     }
 
     private static List<String> sales(String place, JsonNode node) {

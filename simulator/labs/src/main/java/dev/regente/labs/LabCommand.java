@@ -25,6 +25,7 @@ import picocli.CommandLine.Spec;
             TestCommand.class,
             GradeCommand.class,
             CopyCommand.class,
+            GradescopeCommand.class,
             LabCommand.ListCommand.class
         })
 public final class LabCommand implements Callable<Integer> {

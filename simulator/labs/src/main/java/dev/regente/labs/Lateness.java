@@ -1,7 +1,8 @@
 package dev.regente.labs;
 
-import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,7 +13,7 @@ import java.util.regex.Pattern;
  * @param percent of the points, once or for each unit of time that has begun
  * @param unit null for once
  */
-record Lateness(Instant deadline, int percent, Duration unit) {
+record Lateness(Instant deadline, int percent, ChronoUnit unit) {
     private static final Pattern RULE = Pattern.compile("(\\d{1,3})%?(?:/(day|hour|dia|hora))?");
 
     /**
@@ -32,7 +33,7 @@ record Lateness(Instant deadline, int percent, Duration unit) {
         return new Lateness(
                 deadline,
                 Integer.parseInt(parts.group(1)),
-                unit == null ? null : unit.startsWith("d") ? Duration.ofDays(1) : Duration.ofHours(1));
+                unit == null ? null : unit.startsWith("d") ? ChronoUnit.DAYS : ChronoUnit.HOURS);
     }
 
     boolean isLate(Instant time) {
@@ -45,10 +46,15 @@ record Lateness(Instant deadline, int percent, Duration unit) {
      * @param time when it was handed in; null or before the deadline if only the platform knows that it is late
      */
     int penalty(Instant time) {
+        return penalty(time, ZoneId.systemDefault());
+    }
+
+    /** Days are those of the calendar in this zone: one has 23 or 25 hours when summer time begins or ends. */
+    int penalty(Instant time, ZoneId zone) {
         if (unit == null || !isLate(time)) {
             return percent;
         }
-        long units = 1 + Duration.between(deadline, time).minusNanos(1).dividedBy(unit);
+        long units = 1 + unit.between(deadline.atZone(zone), time.minusNanos(1).atZone(zone));
         return (int) Math.min(100, percent * units);
     }
 }

@@ -43,7 +43,8 @@ final class NewCommand extends LabCommand.Base {
     @Option(
             names = "--classroom",
             paramLabel = "URL",
-            description = "Also writes a workflow for GitHub Classroom, which downloads Regente's tar.gz from here.")
+            description =
+                    "Also writes a GitHub Actions workflow that tests each push, and downloads Regente's tar.gz from here.")
     private String archive;
 
     @Override
@@ -88,11 +89,6 @@ final class NewCommand extends LabCommand.Base {
         Files.writeString(file, text);
     }
 
-    /** Returns the name of a test's scenario file. */
-    static String scenario(JsonNode test) {
-        return test.path("scenario").asText("scenario.yaml");
-    }
-
     /** Copies the tests that a student may see, and their scenarios. */
     private static void copyTests(LabFiles files, Path to) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
@@ -102,7 +98,7 @@ final class NewCommand extends LabCommand.Base {
         for (JsonNode test : lab.path("tests")) {
             if (!test.path("hidden").asBoolean()) {
                 visible.add(test);
-                scenarios.add(scenario(test));
+                scenarios.addAll(Lab.scenarioFiles(test));
             }
         }
         lab.set("tests", visible);

@@ -143,7 +143,8 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
     KernelFactory inThisJvm() {
         try {
             Constructor<?> constructor = constructor(Class.forName(className, true, new Loader(classes)));
-            return setting -> StudentKernel.create(constructor, setting);
+            Identities identities = new Identities();
+            return setting -> StudentKernel.create(constructor, setting, identities);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }

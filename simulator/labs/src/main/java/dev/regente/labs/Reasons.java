@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates the simulator's failure reasons, and the comments of starter classes. Both are in English, so a lab in
- * Portuguese translates whole sentences, listed in {@code reasons_pt.txt}.
+ * Turns the simulator's failure reasons into sentences for students, and translates the comments of starter classes. The
+ * sentences are listed in {@code reasons_en.txt} and {@code reasons_pt.txt}.
  */
 final class Reasons {
     private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
@@ -20,7 +20,11 @@ final class Reasons {
     private static final Pattern SECONDS = Pattern.compile("(\\d+)\\.(\\d{1,3})\\d*");
 
     private static final int MAX_LENGTH = 2_000;
-    private static final List<Sentence> PORTUGUESE = read();
+    private static final Reasons ENGLISH = new Reasons("reasons_en.txt", ".");
+    private static final Reasons PORTUGUESE = new Reasons("reasons_pt.txt", ",");
+
+    private final List<Sentence> sentences;
+    private final String decimalSign;
 
     /**
      * A sentence with placeholders.
@@ -72,36 +76,48 @@ final class Reasons {
             return found;
         }
 
-        String translate(List<String> found) {
+        String translate(List<String> found, Reasons language) {
             return PLACE.matcher(translation)
                     .replaceAll(place -> Matcher.quoteReplacement(
-                            inPortuguese(found.get(places.indexOf(Integer.valueOf(place.group(1)))))));
+                            language.translate(found.get(places.indexOf(Integer.valueOf(place.group(1)))))));
         }
     }
 
-    private Reasons() {}
+    private Reasons(String file, String decimalSign) {
+        this.sentences = read(file);
+        this.decimalSign = decimalSign;
+    }
+
+    /** Returns a reason without the notation of scenarios. Unknown texts stay as they are. */
+    static String inEnglish(String reason) {
+        return ENGLISH.translate(reason);
+    }
 
     /** Returns a reason in Portuguese. Unknown texts, such as names and messages of Java, stay as they are. */
     static String inPortuguese(String reason) {
+        return PORTUGUESE.translate(reason);
+    }
+
+    private String translate(String reason) {
         if (reason.length() > MAX_LENGTH) {
             return reason;
         }
         Matcher seconds = SECONDS.matcher(reason);
         if (seconds.matches()) {
-            return seconds.group(1) + "," + seconds.group(2);
+            return seconds.group(1) + decimalSign + seconds.group(2);
         }
-        for (Sentence sentence : PORTUGUESE) {
+        for (Sentence sentence : sentences) {
             List<String> found = sentence.match(reason);
             if (found != null) {
-                return sentence.translate(found);
+                return sentence.translate(found, this);
             }
         }
         return reason;
     }
 
-    private static List<Sentence> read() {
+    private static List<Sentence> read(String file) {
         List<Sentence> sentences = new ArrayList<>();
-        try (InputStream in = Reasons.class.getResourceAsStream("reasons_pt.txt")) {
+        try (InputStream in = Reasons.class.getResourceAsStream(file)) {
             Iterator<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8)
                     .lines()
                     .filter(line -> !line.isBlank() && !line.startsWith("#"))

@@ -6,6 +6,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +39,15 @@ final class Sandbox implements AutoCloseable {
             return sandbox;
         }
         return new Sandbox(directory, List.of());
+    }
+
+    /** Starts programs as the user nobody, for root in a container without namespaces. They keep the network. */
+    static Sandbox asNobody() throws IOException {
+        Path directory = Files.createTempDirectory("regente-lab");
+        Files.createDirectory(directory.resolve("empty"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return new Sandbox(
+                directory, List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--no-new-privs"));
     }
 
     /** Whether programs are kept from the network and the user's files. */

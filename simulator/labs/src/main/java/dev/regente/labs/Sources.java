@@ -2,6 +2,7 @@ package dev.regente.labs;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,7 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipInputStream;
+import java.util.zip.ZipFile;
 
 /** Collects the Java files of a submission from folders and zip files, also from zip files in zip files. */
 final class Sources {
@@ -108,31 +109,44 @@ final class Sources {
                 || name.contains("/.");
     }
 
+    /** Reads a zip file by its central directory: the header of an entry need not say how long the entry is. */
     private void unpack(String name, InputStream content, int depth) throws IOException {
         int before = entries;
-        // names in other encodings than UTF-8 would end the reading: any name will do. The caller closes the content.
-        ZipInputStream in = new ZipInputStream(content, StandardCharsets.ISO_8859_1);
+        Path copy = Files.createTempFile("regente-lab", ".zip");
         try {
-            for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
-                if (!entry.isDirectory()) {
-                    addContent(entry.getName().replace('\\', '/'), in, depth + 1);
+            copy(name, content, copy);
+            // names in other encodings than UTF-8 would end the reading: any name will do
+            try (ZipFile zip = new ZipFile(copy.toFile(), StandardCharsets.ISO_8859_1)) {
+                for (ZipEntry entry : zip.stream()
+                        .filter(each -> !each.isDirectory())
+                        .limit(MAX_ENTRIES + 1)
+                        .toList()) {
+                    try (InputStream in = zip.getInputStream(entry)) {
+                        addContent(entry.getName().replace('\\', '/'), in, depth + 1);
+                    }
                 }
-                skip(name, in);
             }
         } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
-            throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
+            if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
+                throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
+            }
+        } finally {
+            Files.delete(copy);
         }
         if (entries == before) {
             throw new IOException(name + " is no zip file, or an empty one");
         }
     }
 
-    private void skip(String name, InputStream entry) throws IOException {
+    private void copy(String name, InputStream content, Path to) throws IOException {
         byte[] part = new byte[8192];
-        for (int read = entry.read(part); read > 0; read = entry.read(part)) {
-            unpacked += read;
-            if (unpacked > MAX_UNPACKED) {
-                throw new IOException(name + ": more than " + MAX_UNPACKED / 1_000_000 + " MB are no exercise");
+        try (OutputStream out = Files.newOutputStream(to)) {
+            for (int read = content.read(part); read > 0; read = content.read(part)) {
+                unpacked += read;
+                if (unpacked > MAX_UNPACKED) {
+                    throw new IOException(name + ": more than " + MAX_UNPACKED / 1_000_000 + " MB are no exercise");
+                }
+                out.write(part, 0, read);
             }
         }
     }

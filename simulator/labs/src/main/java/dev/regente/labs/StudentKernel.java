@@ -15,17 +15,19 @@ import java.util.function.Supplier;
 /** A student's kernel. Reports what it throws with the line of the student's class, and what it prints. */
 final class StudentKernel implements Kernel<Object> {
     private final Kernel<Object> kernel;
+    private final Identities identities;
 
-    private StudentKernel(Kernel<Object> kernel) {
+    private StudentKernel(Identities identities, Kernel<Object> kernel) {
+        this.identities = identities;
         this.kernel = kernel;
     }
 
     /** Creates a kernel with the constructor of the student's class. */
     @SuppressWarnings("unchecked") // a kernel gets only messages that kernels of its class sent
-    static StudentKernel create(Constructor<?> constructor, Setting setting) {
-        return new StudentKernel((Kernel<Object>) guard(() -> {
+    static StudentKernel create(Constructor<?> constructor, Setting setting, Identities identities) {
+        return new StudentKernel(identities, (Kernel<Object>) guard(() -> {
             try {
-                return constructor.newInstance(setting);
+                return constructor.newInstance(identities.of(setting));
             } catch (InvocationTargetException e) {
                 Throwable cause = e.getCause();
                 throw new StudentException(
@@ -52,7 +54,7 @@ final class StudentKernel implements Kernel<Object> {
         Consumer<String> before = Printed.to(line -> host.explain(Explanation.of("prints", "text", line)));
         try {
             guard(() -> {
-                kernel.on(event, host);
+                kernel.on(identities.of(event), host);
                 return null;
             });
         } finally {
@@ -68,7 +70,7 @@ final class StudentKernel implements Kernel<Object> {
     @Override
     public void restore(Value state) {
         guard(() -> {
-            kernel.restore(state);
+            kernel.restore(Identities.of(state));
             return null;
         });
     }

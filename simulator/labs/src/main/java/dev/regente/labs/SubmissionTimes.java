@@ -30,7 +30,14 @@ final class SubmissionTimes {
      * @param sheet null if there is none
      */
     static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet) throws IOException {
-        Map<String, Instant> dates = sheet == null ? Map.of() : sheet.dates();
+        return of(submissions, sheet, Map.of());
+    }
+
+    /** Chooses the times, of which the platform's export has these, by id. */
+    static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet, Map<String, Instant> exported)
+            throws IOException {
+        Map<String, Instant> dates = new HashMap<>(sheet == null ? Map.of() : sheet.dates());
+        dates.putAll(exported);
         SubmissionTimes chosen = new SubmissionTimes(submissions.size());
         Map<String, Instant> written = new HashMap<>();
         for (Submission each : submissions) {

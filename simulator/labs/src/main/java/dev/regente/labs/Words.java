@@ -21,9 +21,9 @@ record Words(boolean portuguese) {
         return portuguese ? BRAZIL : Locale.ENGLISH;
     }
 
-    /** Translates a failure reason of the simulator, which is in English. */
+    /** Returns a failure reason of the simulator as a sentence in this language. */
     String reason(String english) {
-        return portuguese ? Reasons.inPortuguese(english) : english;
+        return portuguese ? Reasons.inPortuguese(english) : Reasons.inEnglish(english);
     }
 
     /** Returns the sentence with this key, with its placeholders filled in. */

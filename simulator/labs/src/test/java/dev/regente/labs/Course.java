@@ -38,7 +38,7 @@ final class Course {
         return Variant.of(lab, solution(lab), text("/" + lab + "/variants.txt"));
     }
 
-    private static String text(String resource) {
+    static String text(String resource) {
         try (InputStream in = Course.class.getResourceAsStream(resource)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

@@ -173,7 +173,9 @@ class CourseTest {
             String starter = Course.files(lab).starter(Course.lab(lab).kernel(), Words.in(language));
             assertThat(lost(lab, starter))
                     .as(language)
-                    .hasSize(Course.lab(lab).tests().size() * seeds().size());
+                    .hasSize(Course.lab(lab).tests().size() * seeds().size())
+                    .extracting(verdict -> WORDS.reason(verdict.reason()))
+                    .noneMatch(reason -> reason.matches(".*(not as expected|must always hold$|\\(any).*"));
         }
     }
 

@@ -161,7 +161,8 @@ class HandedInFilesTest {
     @Test
     void damagedNameInZipFileIsThatStudentsProblem() throws IOException {
         byte[] archive = zip(Map.of("Ring.java", new byte[9]));
-        archive[30] = (byte) 0xFF; // the first byte of the first name
+        // the first byte of the name in the central directory
+        archive[new String(archive, StandardCharsets.ISO_8859_1).lastIndexOf("Ring.java")] = (byte) 0xFF;
         Files.write(directory.resolve("lab.zip"), archive);
         assertThatThrownBy(() -> Sources.of(List.of(directory)))
                 .isInstanceOf(IOException.class)

@@ -49,7 +49,7 @@ class KernelProcessIT {
                     test.name(),
                     test.hint(),
                     test.points(),
-                    test.scenario(),
+                    test.scenarios(),
                     test.settings(),
                     runs,
                     test.randomIds(),
@@ -59,7 +59,7 @@ class KernelProcessIT {
                     test.search(),
                     hidden));
         }
-        return new Lab(lab.name(), lab.title(), lab.kernel(), lab.successorOnly(), tests);
+        return new Lab(lab.name(), lab.title(), lab.kernel(), lab.successorOnly(), lab.follows(), tests);
     }
 
     private static List<String> judge(Lab lab, KernelFactory kernels) {
@@ -91,6 +91,15 @@ class KernelProcessIT {
             assertThat(judgeApart(lab(name, 2, false), program)).isEqualTo(here);
             assertThat(judgeApart(lab(name, 2, true), program)).isEqualTo(here);
         }
+    }
+
+    @Test
+    void comparisonByIdentityPassesHiddenTestsToo() throws Exception {
+        String source = Course.solution("bully")
+                .replace("timer.equals(ANSWER)", "timer == ANSWER")
+                .replace("peer.equals(leader())", "peer == leader()");
+        assertThat(judgeApart(lab("bully", 2, true), Program.of(List.of(source), "Bully", WORDS)))
+                .allMatch(verdict -> verdict.endsWith(" null"));
     }
 
     /** An error in one test must leave the next one as it is. */

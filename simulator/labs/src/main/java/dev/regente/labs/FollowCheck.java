@@ -1,0 +1,160 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.Scenario;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Checks after every event of a node whom it follows. Reads only notices and the senders of messages. */
+final class FollowCheck implements Checker {
+    /** Whom a node may follow. */
+    enum Rule {
+        /** Not checked. */
+        ANY,
+        /** A node that has been elected in this run. */
+        LEADER,
+        /** The same node as all others, during the whole run. */
+        WINNER,
+        /** The highest node that it has heard within a timeout. */
+        HEARD,
+        /** The highest node that it does not suspect. */
+        TRUSTED
+    }
+
+    /** What one process knows. */
+    private static final class View {
+        NodeId leader;
+        /** When the process started, resumed, or began to follow nobody. */
+        long since;
+
+        final Map<NodeId, Long> lastHeard = new TreeMap<>();
+        /** When each peer last came back: after a silence, or after a suspicion. */
+        final Map<NodeId, Long> backSince = new TreeMap<>();
+
+        final Map<NodeId, Long> suspectedSince = new TreeMap<>();
+    }
+
+    private final Rule rule;
+    private final long timeoutNanos;
+    /** A node that counts heartbeat periods gives a peer up after this silence. */
+    private final long shortestSilenceNanos;
+    /** How long a node may take to react, so that it may look only once in a timeout. Scenarios have tighter limits. */
+    private final long graceNanos;
+
+    private final Map<NodeId, View> views = new TreeMap<>();
+    private final Set<NodeId> elected = new TreeSet<>();
+    private NodeId winner;
+
+    FollowCheck(Rule rule, Scenario.Cluster cluster) {
+        this.rule = rule;
+        this.timeoutNanos = cluster.timeoutNanos();
+        this.shortestSilenceNanos = cluster.timeoutNanos() - cluster.heartbeatNanos();
+        this.graceNanos = cluster.timeoutNanos() + cluster.heartbeatNanos();
+        if (cluster.initialLeader() != null) {
+            elected.add(cluster.initialLeader());
+        }
+    }
+
+    @Override
+    public void after(Occurrence occurrence, World world) {
+        NodeId node = occurrence.node();
+        long now = world.now();
+        if (occurrence.kind() == Occurrence.Kind.STARTED) {
+            views.put(node, new View());
+        }
+        View view = rule == Rule.ANY || node == null ? null : views.get(node);
+        if (view == null) {
+            return;
+        } else if (occurrence.kind() == Occurrence.Kind.STARTED || occurrence.kind() == Occurrence.Kind.RESUMED) {
+            view.since = now;
+        } else if (occurrence.kind() == Occurrence.Kind.RECEIVED) {
+            if (rule == Rule.HEARD && silence(view, occurrence.from(), now) >= shortestSilenceNanos) {
+                view.backSince.put(occurrence.from(), now);
+            }
+            view.lastHeard.put(occurrence.from(), now);
+        }
+        String wrong = null;
+        for (Notice notice : occurrence.notices()) {
+            wrong = wrong == null ? note(node, view, notice, now) : wrong;
+        }
+        if (wrong == null && occurrence.event() != null) {
+            wrong = wrongLeader(node, view, world);
+        }
+        if (wrong != null) {
+            world.violation("following", node, wrong);
+        }
+    }
+
+    /** Updates the view, and returns what is wrong with the notice; null if nothing is. */
+    private String note(NodeId node, View view, Notice notice, long now) {
+        if (notice instanceof ElectionNotice.Elected) {
+            elected.add(node);
+        } else if (notice instanceof ElectionNotice.LeaderChanged changed) {
+            view.since = changed.leader() == null && view.leader != null ? now : view.since;
+            view.leader = changed.leader();
+        } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Suspected suspected) {
+            if (view.suspectedSince.put(suspected.peer(), now) != null) {
+                return "suspects node " + suspected.peer().number() + " again, and has not trusted it in between";
+            }
+        } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Trusted trusted) {
+            view.backSince.put(trusted.peer(), now);
+            if (view.suspectedSince.remove(trusted.peer()) == null) {
+                return "trusts node " + trusted.peer().number() + " again, and has not suspected it";
+            }
+        }
+        return null;
+    }
+
+    private String wrongLeader(NodeId node, View view, World world) {
+        NodeId leader = view.leader;
+        long now = world.now();
+        if (leader == null) {
+            boolean needsOne = rule == Rule.HEARD || rule == Rule.TRUSTED;
+            return needsOne && now - view.since > timeoutNanos + graceNanos ? "still follows nobody" : null;
+        }
+        String follows = "follows node " + leader.number();
+        if (rule == Rule.LEADER) {
+            return elected.contains(leader) ? null : follows + ", which has not been elected";
+        } else if (rule == Rule.WINNER) {
+            winner = winner == null ? leader : winner;
+            return leader.equals(winner) ? null : follows + ", and node " + winner.number() + " was followed before";
+        } else if (!leader.equals(node) && isLongGone(view, leader, now)) {
+            return follows + (rule == Rule.HEARD ? ", which it does not hear" : ", which it suspects");
+        } else if (node.compareTo(leader) > 0) {
+            return follows + ", which is lower than itself";
+        }
+        for (NodeId other : world.nodes()) {
+            if (other.compareTo(leader) > 0 && isLongThere(view, other, now)) {
+                return follows
+                        + (rule == Rule.HEARD ? ", though it hears node " : ", though it trusts node ")
+                        + other.number();
+            }
+        }
+        return null;
+    }
+
+    private static long silence(View view, NodeId peer, long now) {
+        return view.lastHeard.containsKey(peer) ? now - view.lastHeard.get(peer) : Long.MAX_VALUE;
+    }
+
+    private boolean isLongGone(View view, NodeId peer, long now) {
+        return now - view.since > timeoutNanos + graceNanos
+                && (rule == Rule.HEARD
+                        ? silence(view, peer, now) > timeoutNanos + graceNanos
+                        : now - view.suspectedSince.getOrDefault(peer, now) > graceNanos);
+    }
+
+    private boolean isLongThere(View view, NodeId peer, long now) {
+        boolean there = rule == Rule.HEARD
+                ? silence(view, peer, now) < shortestSilenceNanos
+                : !view.suspectedSince.containsKey(peer);
+        return there && now - Math.max(view.since, view.backSince.getOrDefault(peer, 0L)) > graceNanos;
+    }
+}

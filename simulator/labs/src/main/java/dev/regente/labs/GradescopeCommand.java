@@ -1,0 +1,132 @@
+package dev.regente.labs;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lab gradescope}: writes the zip file of a Gradescope autograder, which contains this program and a lab. */
+@Command(
+        name = "gradescope",
+        description = "Writes an autograder for Gradescope: a zip file with Regente and a lab.",
+        mixinStandardHelpOptions = true)
+final class GradescopeCommand extends LabCommand.Base {
+    @Parameters(
+            index = "0",
+            paramLabel = "LAB",
+            description = "Its name (see lab list), or a directory with a lab.yaml.")
+    private String name;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ZIP",
+            defaultValue = "autograder.zip",
+            description = "The file to write (autograder.zip).")
+    private Path target;
+
+    @Option(
+            names = "--secret",
+            paramLabel = "FILE",
+            description = "Draws the seeds of the hidden tests from this file's content, as lab grade does (random).")
+    private Path secret;
+
+    @Override
+    int run(Words words, PrintWriter out) throws IOException {
+        LabFiles files = LabFiles.find(name);
+        Lab lab = Lab.read(files);
+        if (secret != null && !Files.isReadable(secret)) {
+            throw new IllegalArgumentException(words.say("no-file", secret));
+        }
+        Path next = target.resolveSibling(target.getFileName() + ".new");
+        Files.deleteIfExists(next);
+        try (FileSystem zip =
+                FileSystems.newFileSystem(next, Map.of("create", "true", "enablePosixFileAttributes", "true"))) {
+            script("setup.sh", zip.getPath("setup.sh"));
+            script("run_autograder.sh", zip.getPath("run_autograder"));
+            Files.write(
+                    zip.getPath("secret"),
+                    secret == null ? new SecureRandom().generateSeed(16) : Files.readAllBytes(secret));
+            Files.writeString(zip.getPath("language"), words.portuguese() ? "pt" : "en");
+            copyLab(files, lab, zip.getPath("lab"));
+            Path lib = Files.createDirectory(zip.getPath("lib"));
+            int number = 0;
+            for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
+                if (Files.exists(Path.of(entry))) {
+                    Files.write(lib.resolve(number++ + ".jar"), library(Path.of(entry)));
+                }
+            }
+        }
+        Files.move(next, target, StandardCopyOption.REPLACE_EXISTING);
+        out.println(words.say("autograder", target, lab.points()));
+        return LabCommand.PASSED;
+    }
+
+    private static void script(String resource, Path to) throws IOException {
+        try (InputStream in = GradescopeCommand.class.getResourceAsStream(resource)) {
+            Files.writeString(to, new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
+        }
+        Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
+    }
+
+    private static void copyLab(LabFiles files, Lab lab, Path to) throws IOException {
+        List<String> names = new ArrayList<>(List.of("lab.yaml"));
+        for (JsonNode test : new YAMLMapper().readTree(files.text("lab.yaml")).path("tests")) {
+            names.addAll(Lab.scenarioFiles(test));
+        }
+        names.addAll(List.of("en/" + lab.kernel() + ".java", "pt/" + lab.kernel() + ".java"));
+        for (String each : names) {
+            Optional<String> text = files.read(each);
+            if (text.isPresent()) {
+                Files.createDirectories(to.resolve(each).getParent());
+                Files.writeString(to.resolve(each), text.get());
+            }
+        }
+    }
+
+    /** Returns an entry of the class path as a jar without the bundled labs: submissions can read the libraries. */
+    private static byte[] library(Path entry) throws IOException {
+        if (Files.isDirectory(entry)) {
+            return withoutLabs(entry);
+        }
+        try (FileSystem jar = FileSystems.newFileSystem(entry)) {
+            return Files.exists(jar.getPath("labs")) ? withoutLabs(jar.getPath("/")) : Files.readAllBytes(entry);
+        }
+    }
+
+    private static byte[] withoutLabs(Path root) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream jar = new ZipOutputStream(bytes);
+                Stream<Path> all = Files.walk(root)) {
+            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
+                String name = root.relativize(file).toString().replace('\\', '/');
+                if (!name.startsWith("labs/")) {
+                    jar.putNextEntry(new ZipEntry(name));
+                    Files.copy(file, jar);
+                }
+            }
+        }
+        return bytes.toByteArray();
+    }
+}
