@@ -38,6 +38,7 @@
     <module>simulator/tools</module>
     <module>simulator/playground</module>
     <module>addons/test-kit</module>
+    <module>addons/kubernetes</module>
     <module>simulator/labs</module>
     <module>sales-file</module>
     <module>sales-server</module>
@@ -309,6 +310,11 @@
       <dependency>
         <groupId>dev.regente</groupId>
         <artifactId>election-testing</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.regente</groupId>
+        <artifactId>election-kubernetes</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

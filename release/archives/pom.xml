@@ -116,7 +116,7 @@
               <goal>copy-dependencies</goal>
             </goals>
             <configuration>
-              <includeArtifactIds>election-lib,election-micrometer,election-picocli,election-testing,election-spring-boot-starter,simulator-core,simulator,test-kit</includeArtifactIds>
+              <includeArtifactIds>election-lib,election-kubernetes,election-micrometer,election-picocli,election-testing,election-spring-boot-starter,simulator-core,simulator,test-kit</includeArtifactIds>
               <outputDirectory>${project.build.directory}/repository</outputDirectory>
               <useRepositoryLayout>true</useRepositoryLayout>
               <copyPom>true</copyPom>

@@ -35,6 +35,11 @@
       </dependency>
       <dependency>
         <groupId>dev.regente</groupId>
+        <artifactId>election-kubernetes</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.regente</groupId>
         <artifactId>election-micrometer</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -39,7 +39,7 @@ public final class JobLock {
      * Creates a lock.
      *
      * @param name the same on all nodes, and unique in this store; 1 to 100 characters
-     * @param slots with a store of your own, only the runs on one node are kept apart
+     * @param slots unless it {@linkplain SlotStore#keepsRunsApart keeps runs apart}, only those on one node are
      */
     public static JobLock of(String name, SlotStore slots) {
         return new JobLock(name, slots);

@@ -57,7 +57,7 @@ final class RunLock {
         this.slots = slots;
         this.job = job;
         this.row = JobRows.name(job, "running");
-        this.isUsed = slots instanceof JdbcSlots || slots instanceof FileSlots;
+        this.isUsed = slots.keepsRunsApart();
     }
 
     void setLimit(Duration newLimit) {

@@ -39,6 +39,11 @@ public interface SlotStore {
      */
     boolean replace(String job, @Nullable Slot expected, Slot slot) throws IOException, SQLException;
 
+    /** Whether jobs may also keep a row {@code JOB/running} here, which another thread renews, so that runs on two nodes do not overlap. */
+    default boolean keepsRunsApart() {
+        return this instanceof JdbcSlots || this instanceof FileSlots;
+    }
+
     /** Creates a store in the table {@link JdbcSlots#TABLE} of a relational database. */
     static JdbcSlots inDatabase(DataSource database) {
         return new JdbcSlots(database, JdbcSlots.TABLE);

@@ -1,0 +1,72 @@
+package dev.regente.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import javax.net.ssl.SSLSocketFactory;
+
+/**
+ * How this process reaches an API server.
+ *
+ * @param server its URL, without a slash at the end
+ * @param namespace that of the pod or the context
+ */
+record Access(String server, String namespace, SSLSocketFactory tls, Proxy proxy, Tokens tokens) {
+    private static final int MAX_FILE_BYTES = 4 << 20;
+
+    /** A source of bearer tokens. Thread-safe. */
+    @FunctionalInterface
+    interface Tokens {
+        /**
+         * Returns the present token; empty if there is none.
+         *
+         * @param wasRefused whether the API server has refused the last one
+         */
+        String get(boolean wasRefused) throws IOException;
+
+        /** Reads the file for each request, because the kubelet replaces it before its token expires. */
+        static Tokens inFile(Path file) {
+            return wasRefused -> new String(read(file), UTF_8).strip();
+        }
+    }
+
+    /** Uses the files that the kubelet mounts into a pod. */
+    static Access ofPod(String host, String port, Path serviceAccount) {
+        try {
+            Tokens tokens = Tokens.inFile(serviceAccount.resolve("token"));
+            tokens.get(false);
+            return new Access(
+                    "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port,
+                    new String(read(serviceAccount.resolve("namespace")), UTF_8).strip(),
+                    Tls.sockets(read(serviceAccount.resolve("ca.crt")), null, null),
+                    Proxy.NO_PROXY,
+                    tokens);
+        } catch (IOException e) {
+            throw new IllegalArgumentException(
+                    "the service account of this pod cannot be used: " + e.getMessage()
+                            + ". Is automountServiceAccountToken false?",
+                    e);
+        }
+    }
+
+    /** Reads a small file. The message of a failure names it. */
+    static byte[] read(Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+        } catch (NoSuchFileException e) {
+            throw new IOException(file + " does not exist", e);
+        } catch (IOException e) {
+            throw new IOException(file + " cannot be read (" + e + ")", e);
+        }
+        if (bytes.length > MAX_FILE_BYTES) {
+            throw new IOException(file + " has more than " + MAX_FILE_BYTES + " bytes");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,113 @@
+package dev.regente.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.election.loop.NanoClock;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.HttpsURLConnection;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends requests to an API server, and handles what any request can meet: an expired token, throttling and silence. It works on the
+ * caller's thread alone, so a busy thread pool of the application cannot delay a renewal. Thread-safe.
+ */
+final class ApiServer {
+    private static final int MAX_ANSWER_BYTES = 4 << 20;
+    private static final int MOST_PAUSE_SECONDS = 10;
+    private static final int TOO_MANY_REQUESTS = 429;
+
+    /** An answer; its body is a missing node unless it is JSON. */
+    record Answer(int status, JsonNode body) {}
+
+    private final Access access;
+    /** Before this moment no request is sent, because the server has asked for a pause. */
+    private volatile long resumeNanos = NanoClock.nanos();
+
+    ApiServer(Access access) {
+        this.access = access;
+    }
+
+    /** Returns any answer but 401 and 429. The JDK may send a request twice if a connection breaks, so each write has a condition. */
+    Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
+        if (resumeNanos - NanoClock.nanos() > 0) {
+            throw throttled();
+        }
+        String token = access.tokens().get(false);
+        Answer answer = exchange(method, path, body, token, timeoutMillis);
+        if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            String fresh = access.tokens().get(true);
+            answer = fresh.equals(token) ? answer : exchange(method, path, body, fresh, timeoutMillis);
+        }
+        if (answer.status() == HttpURLConnection.HTTP_UNAUTHORIZED) {
+            throw new IOException("401 Unauthorized: it does not accept the token or the client certificate,"
+                    + " which may have expired; the token is read again for each request");
+        }
+        if (answer.status() == TOO_MANY_REQUESTS) {
+            throw throttled();
+        }
+        return answer;
+    }
+
+    private static IOException throttled() {
+        return new IOException("429 Too Many Requests: it is overloaded or throttles this client, which pauses as"
+                + " Retry-After says; a FlowSchema can give Leases priority");
+    }
+
+    private Answer exchange(String method, String path, @Nullable JsonNode body, String token, int timeoutMillis)
+            throws IOException {
+        HttpURLConnection http = prepare(method, path, token, timeoutMillis);
+        try {
+            if (body != null) {
+                http.setDoOutput(true);
+                http.setRequestProperty("Content-Type", "application/json");
+                try (OutputStream out = http.getOutputStream()) {
+                    out.write(body.toString().getBytes(UTF_8));
+                }
+            }
+            int status = http.getResponseCode();
+            if (status == TOO_MANY_REQUESTS) {
+                long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MOST_PAUSE_SECONDS));
+                resumeNanos = NanoClock.nanos() + TimeUnit.SECONDS.toNanos(seconds);
+            }
+            try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+                return new Answer(status, Leases.parse(in == null ? new byte[0] : in.readNBytes(MAX_ANSWER_BYTES)));
+            }
+        } catch (SocketTimeoutException e) {
+            http.disconnect();
+            throw new IOException("timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms", e);
+        } catch (IOException e) {
+            http.disconnect();
+            throw new IOException("no connection to " + access.server() + ": " + e, e);
+        }
+    }
+
+    private HttpURLConnection prepare(String method, String path, String token, int timeoutMillis) throws IOException {
+        if (!token.chars().allMatch(each -> each > ' ' && each <= '~')) {
+            // the JDK would quote it
+            throw new IOException("the token contains a space, a line break or a character that is not ASCII");
+        }
+        HttpURLConnection http =
+                (HttpURLConnection) URI.create(access.server() + path).toURL().openConnection(access.proxy());
+        if (http instanceof HttpsURLConnection https) {
+            https.setSSLSocketFactory(access.tls());
+        }
+        http.setRequestMethod(method);
+        http.setConnectTimeout(timeoutMillis);
+        http.setReadTimeout(timeoutMillis);
+        http.setUseCaches(false);
+        http.setInstanceFollowRedirects(false);
+        http.setRequestProperty("Accept", "application/json");
+        http.setRequestProperty("User-Agent", "regente");
+        if (!token.isEmpty()) {
+            http.setRequestProperty("Authorization", "Bearer " + token);
+        }
+        return http;
+    }
+}

@@ -1,0 +1,122 @@
+package dev.regente.election.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * The Lease that all elections of a cluster share. It lists the candidates, and has the highest token and the longest lease, which must
+ * outlive the Lease of an election. If it is deleted itself, the next heartbeat of each candidate restores what that one has seen. Used by
+ * one thread at a time.
+ */
+final class ClusterState {
+    private static final String STATE = "state";
+
+    private final Leases leases;
+    private final String name;
+    /** The most that this process has seen or wanted to write. */
+    private long highestToken;
+
+    private long longestMillis;
+    /** What the object had when it was last read or written. */
+    private long storedToken;
+
+    private long storedMillis;
+    private List<Candidate> candidates = List.of();
+
+    ClusterState(Leases leases, String name) {
+        this.leases = leases;
+        this.name = name;
+    }
+
+    /** Remembers a token and a lease for the next write. */
+    void observe(long token, Duration lease) {
+        highestToken = Math.max(highestToken, token);
+        longestMillis = Math.max(longestMillis, lease.toMillis());
+    }
+
+    /** Stores the token and the lease of a record <em>before</em> that is written: it may be deleted in the next moment. */
+    void cover(LeaseRecord next) throws IOException {
+        observe(next.token(), next.lease());
+        if (next.token() > storedToken || next.lease().toMillis() > storedMillis) {
+            refresh();
+        }
+    }
+
+    /** Returns a record that covers all that were written before this call. */
+    LeaseRecord unknownRecord() throws IOException {
+        refresh();
+        return LeaseRecord.unknown(highestToken, Duration.ofMillis(longestMillis));
+    }
+
+    /** Reads the object, and raises it to what this process has seen. */
+    void refresh() throws IOException {
+        update(listed -> true);
+    }
+
+    /** Returns the candidates after the last operation. */
+    List<Candidate> candidates() {
+        return candidates;
+    }
+
+    /** Changes the candidates by their numbers, atomically. The function may be called again; returns its last result. */
+    boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
+        for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+            Lease lease = leases.get(name);
+            JsonNode before = lease.annotation(STATE);
+            observe(
+                    before.path("highestToken").asLong(),
+                    Duration.ofMillis(before.path("longestLeaseMillis").asLong()));
+            SortedMap<Integer, Candidate> listed = candidatesIn(before);
+            boolean result = change.test(listed);
+            JsonNode after = toJson(listed);
+            if (after.toString().equals(before.toString()) || leases.write(lease.withAnnotation(STATE, after)) != null) {
+                storedToken = highestToken;
+                storedMillis = longestMillis;
+                candidates = List.copyOf(listed.values());
+                return result;
+            }
+        }
+        throw leases.conflicts(name);
+    }
+
+    private static SortedMap<Integer, Candidate> candidatesIn(JsonNode state) {
+        SortedMap<Integer, Candidate> listed = new TreeMap<>();
+        for (JsonNode each : state.path("candidates")) {
+            Candidate candidate = new Candidate(
+                    each.path("number").asInt(),
+                    each.path("identity").asLong(),
+                    each.path("address").textValue(),
+                    each.path("heartbeats").asLong(),
+                    each.path("settings").asText(),
+                    "");
+            listed.put(candidate.number(), candidate);
+        }
+        return new TreeMap<>(listed.tailMap(1));
+    }
+
+    private JsonNode toJson(SortedMap<Integer, Candidate> listed) {
+        ObjectNode state = Leases.JSON
+                .createObjectNode()
+                .put("highestToken", highestToken)
+                .put("longestLeaseMillis", longestMillis);
+        ArrayNode all = state.putArray("candidates");
+        for (Candidate each : listed.values()) {
+            all.addObject()
+                    .put("number", each.number())
+                    .put("identity", each.identity())
+                    .put("address", each.address())
+                    .put("heartbeats", each.heartbeats())
+                    .put("settings", each.settings());
+        }
+        return state;
+    }
+}

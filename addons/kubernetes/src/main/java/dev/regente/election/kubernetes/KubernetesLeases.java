@@ -1,0 +1,139 @@
+package dev.regente.election.kubernetes;
+
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.tcp.Address;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A lease store in the Leases of a Kubernetes namespace, for the pods of a plain Deployment. It needs the verbs {@code get}, {@code
+ * create} and {@code update} on {@code leases}.
+ *
+ * <pre>{@code
+ * Election.builder("orders").register(KubernetesLeases.inCluster()).onElected(...).build().start();
+ * }</pre>
+ *
+ * <p>With {@code security(Security.key(file))} the candidates also connect to each other, and notice a killed leader at once. The key is
+ * never stored in a Lease.
+ *
+ * <p>Immutable and thread-safe. Creating it reads files, and sends no request. Fencing tokens survive the deletion of any one Lease, not
+ * that of all of them or a restore of etcd.
+ */
+public final class KubernetesLeases implements LeaseStore {
+    private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
+
+    private final ApiServer server;
+    private final String namespace;
+    private final @Nullable String address;
+
+    private KubernetesLeases(ApiServer server, String namespace, @Nullable String address) {
+        if (!namespace.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
+            throw new IllegalArgumentException(
+                    "'" + namespace + "' is not a namespace: that has 1 to 63 of a-z, 0-9 and -");
+        }
+        this.server = server;
+        this.namespace = namespace;
+        this.address = address;
+    }
+
+    private static KubernetesLeases of(Access access) {
+        return new KubernetesLeases(new ApiServer(access), access.namespace(), null);
+    }
+
+    /**
+     * Uses the service account and the namespace of this pod. Outside a pod, uses the files that {@code KUBECONFIG} names.
+     *
+     * @throws IllegalArgumentException if there is neither, or a file cannot be used
+     */
+    public static KubernetesLeases inCluster() {
+        return find(System.getenv(), SERVICE_ACCOUNT, false);
+    }
+
+    /**
+     * Uses the files that {@code KUBECONFIG} names, as {@code kubectl} does also in a pod; without that variable, the service account of
+     * this pod. It never falls back to {@code ~/.kube/config}, whose current context may be a production cluster.
+     *
+     * @throws IllegalArgumentException if there is neither, or a file cannot be used
+     */
+    public static KubernetesLeases fromEnvironment() {
+        return find(System.getenv(), SERVICE_ACCOUNT, true);
+    }
+
+    /**
+     * Uses the current context of a kubeconfig, with a token, a token file, a client certificate or an {@code exec} plugin. A plugin is a
+     * program that the file names, so use only files that you trust.
+     *
+     * @throws IllegalArgumentException if the file cannot be used
+     */
+    public static KubernetesLeases fromKubeconfig(Path file) {
+        return of(Kubeconfig.read(List.of(file)));
+    }
+
+    static KubernetesLeases find(Map<String, String> environment, Path serviceAccount, boolean prefersKubeconfig) {
+        String host = environment.getOrDefault("KUBERNETES_SERVICE_HOST", "");
+        List<Path> files = Stream.of(environment.getOrDefault("KUBECONFIG", "").split(File.pathSeparator))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of)
+                .toList();
+        if (!files.isEmpty() && (prefersKubeconfig || host.isEmpty())) {
+            return of(Kubeconfig.read(files));
+        }
+        if (host.isEmpty()) {
+            throw new IllegalArgumentException("this process is in no pod (KUBERNETES_SERVICE_HOST is not set):"
+                    + " outside a cluster, set KUBECONFIG to the path of a kubeconfig");
+        }
+        return of(Access.ofPod(host, environment.getOrDefault("KUBERNETES_SERVICE_PORT", "443"), serviceAccount));
+    }
+
+    /** Returns a store whose Leases are in this namespace, and not in that of the pod or the context. */
+    public KubernetesLeases inNamespace(String name) {
+        return new KubernetesLeases(server, name, address);
+    }
+
+    /** Sets the {@code host:port} at which other candidates reach this one, if that is not the pod's address and the port that it opens. */
+    public KubernetesLeases reachableAt(String hostAndPort) {
+        return new KubernetesLeases(
+                server, namespace, Address.parse(hostAndPort).toString());
+    }
+
+    /**
+     * Returns a store for the slots of scheduled jobs, in two Leases for each job.
+     *
+     * @param cluster the name that {@link dev.regente.election.Election#builder} got
+     */
+    public SlotStore slots(String cluster) {
+        return new LeaseSlots(new Leases(server, namespace), new LeaseNames(cluster));
+    }
+
+    @Override
+    public Session open(String cluster) {
+        return new LeaseSession(new Leases(server, namespace), new LeaseNames(cluster), hostName());
+    }
+
+    @Override
+    public Settings settings() {
+        return new Settings("API server", false, true, address, Settings.INTERVAL);
+    }
+
+    /** In a pod, that is the name of the pod. */
+    private static String hostName() {
+        String name = System.getenv("HOSTNAME");
+        try {
+            return name == null || name.isBlank() ? InetAddress.getLocalHost().getHostName() : name;
+        } catch (IOException e) {
+            return "unknown-host";
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "the Leases of the namespace " + namespace;
+    }
+}

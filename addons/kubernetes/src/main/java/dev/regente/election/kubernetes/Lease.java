@@ -1,0 +1,93 @@
+package dev.regente.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** One version of a Lease object. A change makes a copy, which keeps the uid, the version, and all that others have added. */
+record Lease(ObjectNode json) {
+    private static final String PREFIX = "regente.dev/";
+    /** The API server demands exactly six decimals. */
+    private static final DateTimeFormatter MICRO_TIME = DateTimeFormatter.ofPattern(
+                    "uuuu-MM-dd'T'HH:mm:ss.SSSSSS'Z'", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
+
+    /** Returns the stored Lease in an answer, or null if it has none. */
+    static @Nullable Lease of(JsonNode answer) {
+        if (!(answer instanceof ObjectNode object) || !(object.path("metadata") instanceof ObjectNode metadata)) {
+            return null;
+        }
+        metadata.remove("managedFields"); // a write without them keeps them
+        return metadata.hasNonNull("uid") && metadata.hasNonNull("resourceVersion") ? new Lease(object) : null;
+    }
+
+    /** Returns an empty Lease that a write creates. */
+    static Lease missing(String name) {
+        ObjectNode json = Leases.JSON
+                .createObjectNode()
+                .put("apiVersion", "coordination.k8s.io/v1")
+                .put("kind", "Lease");
+        json.putObject("metadata").put("name", name).putObject("labels").put("app.kubernetes.io/managed-by", "regente");
+        return new Lease(json);
+    }
+
+    boolean exists() {
+        return !uid().isEmpty();
+    }
+
+    String name() {
+        return json.path("metadata").path("name").asText();
+    }
+
+    String uid() {
+        return json.path("metadata").path("uid").asText("");
+    }
+
+    /** Returns the holder that {@code kubectl get lease} shows; empty if there is none. */
+    String holder() {
+        return json.path("spec").path("holderIdentity").asText("");
+    }
+
+    /** Returns the JSON in one of Regente's annotations; a missing node if there is none. */
+    JsonNode annotation(String key) {
+        String text = json.path("metadata").path("annotations").path(PREFIX + key).asText("");
+        return Leases.parse(text.getBytes(UTF_8));
+    }
+
+    Lease withAnnotation(String key, JsonNode value) {
+        ObjectNode copy = json.deepCopy();
+        child(child(copy, "metadata"), "annotations").put(PREFIX + key, value.toString());
+        return new Lease(copy);
+    }
+
+    /**
+     * Sets the fields that people and other electors read. Regente reads none of them but the holder.
+     *
+     * @param isAcquired whether a new leadership begins
+     */
+    Lease withHolder(String holder, Duration lease, boolean isAcquired) {
+        ObjectNode copy = json.deepCopy();
+        ObjectNode spec = child(copy, "spec").put("holderIdentity", holder);
+        if (!holder.isEmpty()) {
+            String now = MICRO_TIME.format(Instant.now());
+            long seconds = lease.plusMillis(999).toSeconds();
+            spec.put("renewTime", now).put("leaseDurationSeconds", Math.max(1, Math.min(seconds, Integer.MAX_VALUE)));
+            if (isAcquired) {
+                int transitions = (spec.path("leaseTransitions").asInt(-1) + 1) & Integer.MAX_VALUE;
+                spec.put("acquireTime", now).put("leaseTransitions", transitions);
+            }
+        }
+        return new Lease(copy);
+    }
+
+    private static ObjectNode child(ObjectNode parent, String key) {
+        return parent.get(key) instanceof ObjectNode present ? present : parent.putObject(key);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.regente.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.Locale;
+
+/** The names of the Leases of a cluster. They are stored, so they never change; different objects never share one. */
+record LeaseNames(String cluster) {
+    /** What the library calls the only election of a node. */
+    private static final String SINGLE_ELECTION = "election";
+
+    private static final int MAX_PART = 63;
+    private static final int HASH_BYTES = 8;
+
+    String election(String name) {
+        return part(cluster) + (name.equals(SINGLE_ELECTION) ? "" : "." + part(name));
+    }
+
+    String state() {
+        return part(cluster) + ".regente.state";
+    }
+
+    /** @param copy 1 or 2 */
+    String slots(String job, int copy) {
+        return part(cluster) + ".slots" + copy + "." + part(job);
+    }
+
+    /** Keeps a name that Kubernetes allows and that has no dot. Any other gets a hash after two hyphens, which a kept one never has. */
+    private static String part(String name) {
+        if (name.length() <= MAX_PART && name.matches("[a-z0-9]+(-[a-z0-9]+)*")) {
+            return name;
+        }
+        String readable = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
+        readable = readable.substring(0, Math.min(readable.length(), MAX_PART - 2 - 2 * HASH_BYTES))
+                .replaceAll("^-|-$", "");
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8));
+            return (readable.isEmpty() ? "x" : readable) + "--" + HexFormat.of().formatHex(hash, 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}

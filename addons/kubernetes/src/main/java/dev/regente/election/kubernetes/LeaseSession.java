@@ -1,0 +1,175 @@
+package dev.regente.election.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the record of each election in an annotation of its Lease, and the candidates in the {@link ClusterState}.
+ *
+ * <p>A record counts only in the object that it was written to, and only while the Lease names its holder. So a Lease that is new, restored
+ * from a copy or cleared by an operator gets a record whose holder is unknown, and one that another elector has taken is left alone.
+ */
+final class LeaseSession implements LeaseStore.Session {
+    private static final String RECORD = "record";
+
+    private final Leases leases;
+    private final LeaseNames names;
+    private final String host;
+    private final ClusterState state;
+    /** The last version of each election's Lease. It saves a read before a write, and never answers a read. */
+    private final Map<String, Version> last = new HashMap<>();
+
+    private boolean isInBatch;
+    /** Whether this batch has just renewed a candidate, and so knows the others. */
+    private boolean hasFreshList;
+
+    private record Version(Lease lease, LeaseRecord record) {}
+
+    LeaseSession(Leases leases, LeaseNames names, String host) {
+        this.leases = leases;
+        this.names = names;
+        this.host = host;
+        this.state = new ClusterState(leases, names.state());
+    }
+
+    // --- elections
+
+    @Override
+    public LeaseRecord read(String election) throws IOException {
+        return load(election).record();
+    }
+
+    @Override
+    public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
+        Version present = last.get(election);
+        if (present == null || !present.record().equals(expected)) {
+            present = load(election);
+        }
+        for (int attempt = 0; present.record().equals(expected); attempt++) {
+            if (attempt == Leases.ATTEMPTS) {
+                throw leases.conflicts(present.lease().name());
+            }
+            state.cover(next);
+            Version written = write(election, present.lease(), next, next.token() != expected.token());
+            if (written != null) {
+                return next;
+            }
+            // a new label is a conflict too
+            present = load(election);
+        }
+        return present.record();
+    }
+
+    private Version load(String election) throws IOException {
+        last.remove(election);
+        String name = names.election(election);
+        for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+            Lease lease = leases.get(name);
+            // created empty: only a read of the state after the sight of this uid covers all writes to its predecessor
+            lease = lease.exists() ? lease : leases.write(lease);
+            Version version = lease == null ? null : interpret(election, lease);
+            if (version != null) {
+                return version;
+            }
+        }
+        throw leases.conflicts(name);
+    }
+
+    /** Returns null after a conflict. */
+    private @Nullable Version interpret(String election, Lease lease) throws IOException {
+        JsonNode stored = lease.annotation(RECORD);
+        LeaseRecord record = new LeaseRecord(
+                stored.path("token").asLong(),
+                stored.path("holder").asInt(),
+                stored.path("identity").asLong(),
+                stored.path("version").asLong());
+        state.observe(record.token(), record.lease());
+        boolean isSameHolder = lease.holder().equals(stored.path("holderIdentity").asText(""));
+        if (isSameHolder && lease.uid().equals(stored.path("uid").asText())) {
+            return remember(election, lease, record);
+        }
+        if (!isSameHolder && !lease.holder().isEmpty()) {
+            throw new LeaseStore.RefusedException("the Lease " + lease.name() + " is held by '"
+                    + lease.holder().replaceAll("\\p{Cntrl}", " ") + "', which is another kind of elector: stop that one and then"
+                    + " delete the Lease, or give this cluster another name");
+        }
+        return write(election, lease, state.unknownRecord(), false);
+    }
+
+    /** Returns null after a conflict. */
+    private @Nullable Version write(String election, Lease lease, LeaseRecord record, boolean isAcquired)
+            throws IOException {
+        String holder = record.holder() == 0 ? "" : host + "_n" + record.holder();
+        JsonNode stored = Leases.JSON
+                .createObjectNode()
+                .put("token", record.token())
+                .put("holder", record.holder())
+                .put("identity", record.identity())
+                .put("version", record.version())
+                .put("holderIdentity", holder)
+                .put("uid", lease.uid());
+        Lease written =
+                leases.write(lease.withHolder(holder, record.lease(), isAcquired).withAnnotation(RECORD, stored));
+        return written == null ? null : remember(election, written, record);
+    }
+
+    private Version remember(String election, Lease lease, LeaseRecord record) {
+        Version version = new Version(lease, record);
+        last.put(election, version);
+        return version;
+    }
+
+    // --- candidates
+
+    @Override
+    public void batch(LeaseStore.Operations operations) throws IOException {
+        isInBatch = true;
+        try {
+            operations.run();
+        } finally {
+            isInBatch = false;
+            hasFreshList = false;
+        }
+    }
+
+    @Override
+    public List<Candidate> candidates() throws IOException {
+        if (!hasFreshList) {
+            state.refresh();
+        }
+        hasFreshList = false;
+        return state.candidates();
+    }
+
+    @Override
+    public boolean join(Candidate candidate) throws IOException {
+        state.observe(0, candidate.lease());
+        boolean hasJoined = state.update(listed ->
+                listed.computeIfAbsent(candidate.number(), free -> candidate).isSame(candidate));
+        leases.fitTimeoutTo(candidate.lease());
+        return hasJoined;
+    }
+
+    @Override
+    public boolean renew(Candidate candidate) throws IOException {
+        boolean isListed = state.update(listed -> {
+            Candidate stored = listed.get(candidate.number());
+            return stored != null && stored.isSame(candidate) && listed.replace(candidate.number(), stored, candidate);
+        });
+        hasFreshList = isInBatch;
+        return isListed;
+    }
+
+    @Override
+    public void leave(Candidate candidate) throws IOException {
+        state.update(listed ->
+                listed.values().removeIf(each -> each.isSame(candidate) && each.heartbeats() == candidate.heartbeats()));
+    }
+}

@@ -1,0 +1,123 @@
+package dev.regente.election.kubernetes;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.schedule.SlotStore;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps the slots of each job in two Leases, so that either may be deleted. Thread-safe.
+ *
+ * <p>A change has the next sequence number, and is written to the first copy and then to the second, which commits it. Each operation
+ * begins by making the copies equal: the first wins if it is ahead, which completes an interrupted change or restores a deleted second copy;
+ * otherwise the second wins. Two changes with one number, which a deleted first copy allows, therefore never both succeed.
+ */
+final class LeaseSlots implements SlotStore {
+    private static final String SLOTS = "slots";
+
+    private final Leases leases;
+    private final LeaseNames names;
+
+    /** Two Leases with the same content. */
+    private record Copies(Lease first, Lease second) {
+        JsonNode row(String name) {
+            return second.annotation(SLOTS).path("rows").path(name);
+        }
+    }
+
+    LeaseSlots(Leases leases, LeaseNames names) {
+        this.leases = leases;
+        this.names = names;
+    }
+
+    @Override
+    public boolean keepsRunsApart() {
+        return true;
+    }
+
+    @Override
+    public Optional<Slot> read(String job) throws IOException {
+        return Optional.ofNullable(slotIn(settle(job).row(job)));
+    }
+
+    @Override
+    public boolean replace(String job, @Nullable Slot expected, Slot slot) throws IOException {
+        String writer = UUID.randomUUID().toString();
+        boolean isProposed = false;
+        for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+            Copies copies = settle(job);
+            JsonNode row = copies.row(job);
+            if (row.path("writer").asText().equals(writer)) {
+                return true; // another node has completed this change
+            }
+            if (!Objects.equals(slotIn(row), expected)) {
+                if (isProposed) {
+                    throw new IOException("409 Conflict: another node changed the slot of " + job
+                            + " during this write, which may or may not have taken effect before");
+                }
+                return false;
+            }
+            JsonNode next = changed(copies.second().annotation(SLOTS), job, slot, writer);
+            if (leases.write(copies.first().withAnnotation(SLOTS, next)) != null) {
+                isProposed = true;
+                if (leases.write(copies.second().withAnnotation(SLOTS, next)) != null) {
+                    return true;
+                }
+            }
+        }
+        throw leases.conflicts(names.slots(jobOf(job), 1));
+    }
+
+    private Copies settle(String row) throws IOException {
+        String job = jobOf(row);
+        for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+            Lease first = leases.get(names.slots(job, 1));
+            Lease second = leases.get(names.slots(job, 2));
+            JsonNode inFirst = first.annotation(SLOTS);
+            JsonNode inSecond = second.annotation(SLOTS);
+            if (inFirst.equals(inSecond)) {
+                return new Copies(first, second);
+            }
+            boolean isAhead = sequence(inFirst) > sequence(inSecond);
+            leases.write(isAhead ? second.withAnnotation(SLOTS, inFirst) : first.withAnnotation(SLOTS, inSecond));
+        }
+        throw leases.conflicts(names.slots(job, 1));
+    }
+
+    /** The rows of a job, such as {@code report/running}, share its Leases. */
+    private static String jobOf(String row) {
+        return row.split("/", 2)[0];
+    }
+
+    private static long sequence(JsonNode content) {
+        return content.path("sequence").asLong();
+    }
+
+    private static JsonNode changed(JsonNode content, String row, Slot slot, String writer) {
+        ObjectNode next = Leases.JSON.createObjectNode().put("sequence", sequence(content) + 1);
+        ObjectNode rows = next.putObject("rows");
+        if (content.path("rows") instanceof ObjectNode before) {
+            rows.setAll(before);
+        }
+        rows.putObject(row)
+                .put("millis", slot.time().toEpochMilli())
+                .put("token", slot.token())
+                .put("done", slot.done())
+                .put("writer", writer);
+        return next;
+    }
+
+    private static @Nullable Slot slotIn(JsonNode row) {
+        return row.isMissingNode()
+                ? null
+                : new Slot(
+                        Instant.ofEpochMilli(row.path("millis").asLong()),
+                        row.path("token").asLong(),
+                        row.path("done").asBoolean());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.regente.election.kubernetes;
+
+import static java.net.HttpURLConnection.HTTP_CONFLICT;
+import static java.net.HttpURLConnection.HTTP_CREATED;
+import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
+import static java.net.HttpURLConnection.HTTP_OK;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the Leases of a namespace, and writes them with compare-and-set. Thread-safe. */
+final class Leases {
+    static final ObjectMapper JSON = new ObjectMapper();
+    /** How often an operation begins again after a conflict: as many candidates may write one object at the same moment. */
+    static final int ATTEMPTS = 64;
+
+    private static final int LEAST_TIMEOUT_MILLIS = 2_000;
+    private static final int MOST_TIMEOUT_MILLIS = 10_000;
+    private static final int MAX_MESSAGE_CHARS = 400;
+
+    private final ApiServer server;
+    private final String namespace;
+    private final String path;
+    private volatile int timeoutMillis = MOST_TIMEOUT_MILLIS;
+
+    Leases(ApiServer server, String namespace) {
+        this.server = server;
+        this.namespace = namespace;
+        this.path = "/apis/coordination.k8s.io/v1/namespaces/" + namespace + "/leases";
+    }
+
+    /** Returns a missing node for anything but JSON. */
+    static JsonNode parse(byte[] json) {
+        try {
+            return JSON.readTree(json);
+        } catch (IOException e) {
+            return MissingNode.getInstance();
+        }
+    }
+
+    /** Gives up a request early enough that another one can still renew this lease. */
+    void fitTimeoutTo(Duration lease) {
+        timeoutMillis = (int) Math.max(LEAST_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, MOST_TIMEOUT_MILLIS));
+    }
+
+    /** Reads the present version, never a cached one. If there is none, the result does not {@linkplain Lease#exists exist}. */
+    Lease get(String name) throws IOException {
+        ApiServer.Answer answer = server.send("GET", path + "/" + name, null, timeoutMillis);
+        return answer.status() == HTTP_NOT_FOUND ? Lease.missing(name) : leaseIn(answer, "get", name);
+    }
+
+    /**
+     * Creates a Lease that was missing, or replaces the version that was read. The request has the uid too: with a version alone, it would
+     * create a Lease anew that was deleted meanwhile.
+     *
+     * @return the Lease as it is stored; null if it was created, changed or deleted since it was read
+     */
+    @Nullable
+    Lease write(Lease lease) throws IOException {
+        ApiServer.Answer answer = lease.exists()
+                ? server.send("PUT", path + "/" + lease.name(), lease.json(), timeoutMillis)
+                : server.send("POST", path, lease.json(), timeoutMillis);
+        boolean isStale = answer.status() == HTTP_CONFLICT || (lease.exists() && answer.status() == HTTP_NOT_FOUND);
+        return isStale ? null : leaseIn(answer, lease.exists() ? "update" : "create", lease.name());
+    }
+
+    /** Describes an operation that lost all its {@link #ATTEMPTS}. */
+    IOException conflicts(String name) {
+        return new IOException("409 Conflict: the Lease " + namespace + "/" + name + " changed " + ATTEMPTS
+                + " times between a read and a write; does another program write it?");
+    }
+
+    private Lease leaseIn(ApiServer.Answer answer, String verb, String name) throws IOException {
+        Lease lease = Lease.of(answer.body());
+        if ((answer.status() == HTTP_OK || answer.status() == HTTP_CREATED) && lease != null) {
+            return lease;
+        }
+        String said = answer.body().path("message").asText("the answer is not one of Kubernetes");
+        said = said.substring(0, Math.min(said.length(), MAX_MESSAGE_CHARS)).replaceAll("\\p{Cntrl}", " ");
+        if (answer.status() == HTTP_FORBIDDEN) {
+            throw new IOException("403 Forbidden: " + said + "; Regente needs a Role with get, create and update on"
+                    + " leases in the namespace " + namespace + ", and a RoleBinding");
+        }
+        throw new IOException(
+                "status " + answer.status() + " for " + verb + " of the Lease " + namespace + "/" + name + ": " + said);
+    }
+}

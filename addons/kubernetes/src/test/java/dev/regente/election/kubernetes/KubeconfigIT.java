@@ -1,0 +1,107 @@
+package dev.regente.election.kubernetes;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.regente.election.lease.LeaseStore.Session;
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Wrong files, and answers that a healthy API server does not give on request. Needs no installed program. */
+class KubeconfigIT {
+    private static final String CONFIG = """
+            clusters: [{ name: c, cluster: { server: "https://127.0.0.1:1" } }]
+            users: [{ name: u, user: { token: s3cret } }]
+            contexts: [{ name: x, context: { cluster: c, user: u, namespace: shop } }]
+            current-context: x
+            """;
+
+    @TempDir
+    Path directory;
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(directory.resolve(name), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            current-context: x | '' | has no current-context
+            current-context: x | current-context: y | has no context 'y'
+            user: u, | user: v, | has no user 'v'
+            s3cret } | s3cret ] | is not YAML in line 2
+            https://127.0.0.1:1 | ftp://u:s3cret@127.0.0.1 | the server of its cluster is no URL
+            server: | insecure-skip-tls-verify: true, server: | has insecure-skip-tls-verify
+            server: | certificate-authority: missing.crt, server: | missing.crt does not exist
+            server: | certificate-authority-data: czNjcmV0, server: | a certificate or its key cannot be used
+            token: s3cret | auth-provider: { name: oidc } | has auth-provider
+            namespace: shop | namespace: ../shop | is not a namespace
+            """)
+    void wrongFileIsRefusedWithItsCauseAndWithoutItsSecret(String right, String wrong, String message) throws IOException {
+        Path file = write("config", CONFIG.replace(right, wrong));
+        assertThatThrownBy(() -> KubernetesLeases.fromKubeconfig(file))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(message)
+                .hasMessageNotContaining("s3cret");
+    }
+
+    @Test
+    void firstFileOfKubeconfigDecidesAndAPodComesFirstOnlyInCluster() throws IOException {
+        Path first = write("first", "contexts: [{ name: x, context: { cluster: c, namespace: mine } }]");
+        String files = String.join(File.pathSeparator, directory.resolve("missing").toString(), first.toString(), write("second", CONFIG).toString());
+        assertThat(KubernetesLeases.find(Map.of("KUBECONFIG", files), directory, false)).hasToString("the Leases of the namespace mine");
+
+        Map<String, String> pod = Map.of("KUBECONFIG", files, "KUBERNETES_SERVICE_HOST", "127.0.0.1");
+        assertThat(KubernetesLeases.find(pod, directory, true)).hasToString("the Leases of the namespace mine");
+        assertThatThrownBy(() -> KubernetesLeases.find(pod, directory, false)).hasMessageContaining("automountServiceAccountToken");
+        assertThatThrownBy(() -> KubernetesLeases.find(Map.of(), directory, true)).hasMessageContaining("set KUBECONFIG");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            429 | {} | 429 Too Many Requests | 1
+            409 | {} | 409 Conflict: the Lease shop/orders.regente.state changed 64 times | 128
+            500 | {"message":"etcdserver: leader changed"} | status 500 for create of the Lease shop/orders.regente.state: etcdserver | 2
+            201 | <html> | the answer is not one of Kubernetes | 2
+            """)
+    void failedWriteHasItsWords(int status, String body, String message, int writesOfTwoCalls) throws IOException {
+        List<String> writes = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().readAllBytes();
+                exchange.getResponseHeaders().add("Connection", "close");
+                if (exchange.getRequestMethod().equals("GET")) {
+                    exchange.sendResponseHeaders(404, -1);
+                    return;
+                }
+                writes.add(String.valueOf(exchange.getRequestHeaders().getFirst("Authorization")));
+                exchange.getResponseHeaders().add("Retry-After", "10");
+                exchange.sendResponseHeaders(status, body.length());
+                exchange.getResponseBody().write(body.getBytes(UTF_8));
+            }
+        });
+        server.start();
+        try {
+            Path file = write("config", CONFIG.replace("https://127.0.0.1:1", "http://127.0.0.1:" + server.getAddress().getPort()));
+            Session session = KubernetesLeases.fromKubeconfig(file).open("orders");
+            assertThatThrownBy(session::candidates).hasMessageContaining(message);
+            assertThatThrownBy(session::candidates).hasMessageContaining(message);
+            assertThat(writes).as("no token in plaintext").hasSize(writesOfTwoCalls).containsOnly("null");
+        } finally {
+            server.stop(0);
+        }
+    }
+}

@@ -1,0 +1,175 @@
+package dev.regente.election.kubernetes;
+
+import static dev.regente.election.kubernetes.TestCluster.await;
+import static dev.regente.election.kubernetes.TestCluster.awaitExplanation;
+import static dev.regente.election.kubernetes.TestCluster.server;
+import static dev.regente.election.kubernetes.TestCluster.store;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionBuilder;
+import dev.regente.election.ElectionNode;
+import dev.regente.election.Lead;
+import dev.regente.election.Safety;
+import dev.regente.election.Security;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore.Session;
+import dev.regente.election.observe.Health;
+import dev.regente.election.security.SharedKeyFile;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Elections on a real API server, and what operators and other programs do to their Leases. */
+@Timeout(300)
+class LeaseElectionIT {
+    /** So long that no lease ends by itself during a test. */
+    private static final Duration LONG = Duration.ofMinutes(10);
+
+    private final String cluster = TestCluster.newName();
+    private final List<AutoCloseable> opened = new ArrayList<>();
+    private final BlockingQueue<Lead> leads = new LinkedBlockingQueue<>();
+
+    @AfterEach
+    void close() throws Exception {
+        for (AutoCloseable each : opened) {
+            each.close();
+        }
+    }
+
+    private ElectionBuilder builder() throws Exception {
+        return Election.builder(cluster).register(store()).bind("127.0.0.1:0");
+    }
+
+    private Election start(ElectionBuilder builder) throws Exception {
+        Election election = builder.onElected(leads::add).build();
+        opened.add(election);
+        return election.start();
+    }
+
+    private static LeaseRecord take(Session session, long token) throws Exception {
+        LeaseRecord held = new LeaseRecord(token, 1, LeaseRecord.newIdentity(LONG), token);
+        assertThat(session.compareAndSet("election", session.read("election"), held)).isEqualTo(held);
+        return held;
+    }
+
+    @Test
+    void kubectlShowsTheHolderAndPeersWithAKeyTransferTheLeadership(@TempDir Path directory) throws Exception {
+        Path key = directory.resolve("cluster.key");
+        new SharedKeyFile(key).create();
+        ElectionBuilder quiet = builder().safety(Safety.TOKENS).lease(LONG).timeout(LONG.dividedBy(2)).security(Security.key(key));
+        Election first = start(quiet);
+        assertThat(leads.take().token()).isEqualTo(1);
+        assertThat(server().kubectl("get", "lease", cluster)).containsPattern(cluster + " +\\S+_n1 ");
+        Election second = start(quiet);
+        awaitExplanation(second, "n1=connected");
+        assertThat(Health.whyNotLive(second)).isEmpty();
+
+        await(() -> first.handOff(2).get().done());
+        assertThat(leads.take().token()).isEqualTo(2);
+        assertThat(second.isLeader()).isTrue();
+        assertThat(server().kubectl("get", "lease", cluster, "-o", "jsonpath={.spec}"))
+                .contains("_n2\"", "\"leaseDurationSeconds\":600", "\"leaseTransitions\":1");
+        assertThat(server().kubectl("get", "leases", "-o", "yaml"))
+                .contains("127.0.0.1:")
+                .doesNotContain(Files.readString(key).strip().split(" ")[1]);
+    }
+
+    @Test
+    void candidatesWithoutAKeyOpenNoPort() throws Exception {
+        start(builder().safety(Safety.TOKENS));
+        leads.take();
+        assertThat(store().open(cluster).candidates()).singleElement().satisfies(candidate -> {
+            assertThat(candidate.heartbeats()).isPositive();
+            assertThat(candidate.address()).isNull();
+        });
+    }
+
+    @Test
+    void namedElectionsHaveLeasesOfTheirOwn() throws Exception {
+        ElectionNode node = builder().safety(Safety.TOKENS).buildNode().start();
+        opened.add(node);
+        node.election("mail").open();
+        node.election("Nightly_Report").open();
+        await(() -> node.elections().stream().allMatch(Election::isLeader));
+        assertThat(server().kubectl("get", "leases")).contains(cluster + ".mail ", cluster + ".nightly-report--");
+    }
+
+    /** The holder has renewed once, and knows nothing of the deletion. The newcomer has a shorter lease, and never saw the token. */
+    @Test
+    void newcomerWaitsForTheLeaseOfTheHolderOfADeletedLease() throws Exception {
+        Session holder = store().open(cluster);
+        LeaseRecord held = new LeaseRecord(41, 1, LeaseRecord.newIdentity(Duration.ofSeconds(4)), 1);
+        holder.compareAndSet("election", holder.read("election"), held);
+        TestCluster.deleteLease(cluster);
+        long deleted = System.nanoTime();
+        start(builder().lease(Duration.ofSeconds(2)));
+        assertThat(leads.take().token()).isGreaterThan(41);
+        assertThat(Duration.ofNanos(System.nanoTime() - deleted)).isGreaterThan(held.lease());
+    }
+
+    @Test
+    void deletedStateIsRestoredByTheNextHeartbeat() throws Exception {
+        Session holder = store().open(cluster);
+        take(holder, 41);
+        TestCluster.deleteLease(new LeaseNames(cluster).state());
+        assertThat(holder.renew(new Candidate(1, 1, null, 1, "", ""))).isFalse();
+        TestCluster.deleteLease(cluster);
+        LeaseRecord unknown = store().open(cluster).read("election");
+        assertThat(unknown.token()).isEqualTo(41);
+        assertThat(unknown.lease()).isEqualTo(LONG);
+    }
+
+    @Test
+    void leaseThatIsRestoredFromACopyOrClearedHasAnUnknownHolder() throws Exception {
+        Session session = store().open(cluster);
+        LeaseRecord free = new LeaseRecord(1, 0, 0, 2);
+        session.compareAndSet("election", take(session, 1), free);
+        String copy = server().kubectl("get", "lease", cluster, "-o", "yaml");
+        take(session, 41);
+        TestCluster.deleteLease(cluster);
+        server().kubectlWithInput(copy, "create", "-f", "-");
+        LeaseRecord restored = store().open(cluster).read("election");
+        assertThat(List.of(restored.token(), restored.lease())).containsExactly(41L, LONG);
+
+        take(session, 42);
+        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":null}}");
+        LeaseRecord cleared = session.read("election");
+        assertThat(List.of(cleared.token(), cleared.holder(), cleared.lease())).containsExactly(42L, 0, LONG);
+    }
+
+    @Test
+    void labelOfAnOperatorEndsNoLeadershipAndIsKept() throws Exception {
+        Session session = store().open(cluster);
+        LeaseRecord held = take(session, 1);
+        server().kubectl("label", "lease", cluster, "team=orders");
+        LeaseRecord renewal = new LeaseRecord(1, 1, held.identity(), 2);
+        assertThat(session.compareAndSet("election", held, renewal)).isEqualTo(renewal);
+        assertThat(server().kubectl("get", "lease", cluster, "--show-labels")).contains("team=orders");
+    }
+
+    @Test
+    void leaseOfAnotherElectorIsLeftAloneUntilItIsReleased() throws Exception {
+        server().kubectlWithInput("""
+                apiVersion: coordination.k8s.io/v1
+                kind: Lease
+                metadata: { name: %s }
+                spec: { holderIdentity: old-pod_1234, leaseDurationSeconds: 1, renewTime: "2020-01-01T00:00:00.000000Z" }
+                """.formatted(cluster), "create", "-f", "-");
+        Election election = start(builder().safety(Safety.TOKENS));
+        awaitExplanation(election, "held by 'old-pod_1234', which is another kind of elector");
+        assertThat(server().kubectl("get", "lease", cluster)).contains("old-pod_1234");
+        assertThat(leads).isEmpty();
+        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"\"}}");
+        assertThat(leads.take().token()).isEqualTo(1);
+    }
+}

@@ -1,0 +1,268 @@
+package dev.regente.kit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.regente.election.Election;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.LeaseStore.Session;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * The tests that every {@link LeaseStore} must pass. Extend this class, and run it against the real store. Each test uses a cluster with a
+ * random name, and leaves its records behind.
+ *
+ * <p>It cannot show what the store does when its own servers fail: that an acknowledged write survives, and that no replica that is behind
+ * answers.
+ */
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+public abstract class LeaseStoreContract {
+    private static final String ELECTION = "duty";
+    private static final Duration LEASE = Duration.ofSeconds(1);
+    private static final int RIVALS = 6;
+
+    private final String cluster = "contract-" + UUID.randomUUID().toString().substring(0, 8);
+
+    /** Creates the tests. */
+    protected LeaseStoreContract() {}
+
+    /** Returns the store as another process would have it. All results share their records. */
+    protected abstract LeaseStore store() throws Exception;
+
+    /**
+     * Deletes the record of an election, as an operator would. Override it if that can happen while a leader lives.
+     *
+     * @return false if records are never deleted
+     */
+    protected boolean delete(String clusterName, String election) throws Exception {
+        return false;
+    }
+
+    private Session open() throws Exception {
+        return store().open(cluster);
+    }
+
+    private static LeaseRecord heldAfter(LeaseRecord before, int holder, Duration lease) {
+        return new LeaseRecord(before.token() + 1, holder, LeaseRecord.newIdentity(lease), before.version() + 1);
+    }
+
+    private static LeaseRecord take(Session session, String election, Duration lease) throws IOException {
+        LeaseRecord before = session.read(election);
+        LeaseRecord held = heldAfter(before, 1, lease);
+        assertEquals(held, session.compareAndSet(election, before, held));
+        return held;
+    }
+
+    private Candidate candidate(int number) throws Exception {
+        String secret = store().settings().keepsKey() ? "5e".repeat(32) : "";
+        return new Candidate(number, LeaseRecord.newIdentity(LEASE), null, 0, "safety leased, \"quoted\"", secret);
+    }
+
+    private static Candidate renewed(Candidate it) {
+        return new Candidate(it.number(), it.identity(), "127.0.0.1:7101", it.heartbeats() + 1, it.settings(), it.secret());
+    }
+
+    @Test
+    void newRecordHasNoHolderAndIsTheSameForAll() throws Exception {
+        List<LeaseRecord> seen = race(rival -> {
+            Session session = open();
+            return () -> session.read(ELECTION);
+        });
+        assertEquals(0, seen.get(0).holder());
+        assertEquals(Collections.nCopies(RIVALS, open().read(ELECTION)), seen);
+    }
+
+    @Test
+    void writeIsSeenAtOnceByAllWithEveryBit() throws Exception {
+        Session writer = open();
+        Session reader = open();
+        LeaseRecord present = reader.read(ELECTION);
+        long large = (1L << 62) - 1;
+        for (LeaseRecord next : List.of(
+                new LeaseRecord(large, 64, LeaseRecord.newIdentity(LEASE) | 1L << 62, large),
+                new LeaseRecord(large, 0, 0, large + 1))) {
+            assertEquals(next, writer.compareAndSet(ELECTION, present, next));
+            assertEquals(next, reader.read(ELECTION));
+            present = next;
+        }
+    }
+
+    @Test
+    void writeThatExpectsAnyOtherValueChangesNothing() throws Exception {
+        Session session = open();
+        LeaseRecord held = take(session, ELECTION, LEASE);
+        for (LeaseRecord other : List.of(
+                new LeaseRecord(held.token() + 1, 1, held.identity(), held.version()),
+                new LeaseRecord(held.token(), 1, LeaseRecord.newIdentity(LEASE), held.version()),
+                new LeaseRecord(held.token(), 1, held.identity(), held.version() + 1),
+                LeaseRecord.FIRST)) {
+            assertEquals(held, session.compareAndSet(ELECTION, other, heldAfter(other, 2, LEASE)));
+        }
+        assertEquals(held, open().read(ELECTION));
+    }
+
+    @Test
+    void formerHolderCannotRenew() throws Exception {
+        Session former = open();
+        LeaseRecord old = take(former, ELECTION, LEASE);
+        LeaseRecord present = take(open(), ELECTION, LEASE);
+        LeaseRecord renewal = new LeaseRecord(old.token(), old.holder(), old.identity(), old.version() + 1);
+        assertEquals(present, former.compareAndSet(ELECTION, old, renewal));
+    }
+
+    @Test
+    void oneOfManyWritersWins() throws Exception {
+        for (int round = 0; round < 5; round++) {
+            List<Boolean> won = race(rival -> {
+                Session session = open();
+                LeaseRecord before = session.read(ELECTION);
+                LeaseRecord held = heldAfter(before, rival, LEASE);
+                return () -> session.compareAndSet(ELECTION, before, held).equals(held);
+            });
+            assertEquals(1, Collections.frequency(won, true), "winners");
+            assertEquals(won.indexOf(true) + 1, open().read(ELECTION).holder());
+        }
+    }
+
+    @Test
+    void electionsAndClustersAreApart() throws Exception {
+        Session session = open();
+        List<String> names = List.of("a", "a.b", "a-b", "a/b ç 'x'", "z".repeat(64));
+        List<LeaseRecord> held = new ArrayList<>();
+        for (String name : names) {
+            assertEquals(0, session.read(name).holder(), name);
+            held.add(take(session, name, LEASE));
+        }
+        assertTrue(session.join(candidate(1)));
+        for (int i = 0; i < names.size(); i++) {
+            assertEquals(held.get(i), session.read(names.get(i)));
+        }
+        Session other = store().open(cluster + ".a");
+        assertEquals(0, other.read("b").holder());
+        assertEquals(List.of(), other.candidates());
+    }
+
+    @Test
+    void deletedRecordComesBackWithItsTokenItsLeaseAndAnUnknownHolder() throws Exception {
+        Session holder = open();
+        Session earlier = open();
+        earlier.read(ELECTION);
+        LeaseRecord held = take(holder, ELECTION, Duration.ofMinutes(7));
+        assumeTrue(delete(cluster, ELECTION), "records are never deleted");
+        LeaseRecord unknown = earlier.read(ELECTION);
+        assertEquals(0, unknown.holder());
+        assertTrue(unknown.token() >= held.token(), "token of " + unknown);
+        assertTrue(unknown.lease().compareTo(held.lease()) >= 0, "lease of " + unknown);
+
+        delete(cluster, ELECTION);
+        LeaseRecord renewal = new LeaseRecord(held.token(), held.holder(), held.identity(), held.version() + 1);
+        LeaseRecord again = holder.compareAndSet(ELECTION, held, renewal);
+        assertEquals(0, again.holder(), "a late write must not bring the record back");
+        assertNotEquals(unknown, again, "each deletion begins a new wait");
+    }
+
+    @Test
+    void candidatesJoinRenewAndLeave() throws Exception {
+        Session session = open();
+        Candidate ten = candidate(10);
+        Candidate two = candidate(2);
+        assertTrue(session.join(ten));
+        assertTrue(open().join(two));
+        assertTrue(session.join(ten), "the answer may have been lost");
+        assertFalse(session.join(candidate(2)));
+        assertFalse(session.renew(renewed(candidate(2))), "another identity");
+        assertEquals(List.of(two, ten), session.candidates());
+
+        session.batch(() -> {
+            assertTrue(session.renew(renewed(ten)));
+            assertEquals(List.of(two, renewed(ten)), session.candidates());
+        });
+        open().leave(ten);
+        open().leave(candidate(2));
+        assertEquals(List.of(two, renewed(ten)), session.candidates(), "neither entry was the expected one");
+        open().leave(renewed(ten));
+        assertFalse(session.renew(renewed(renewed(ten))));
+        assertEquals(List.of(two), session.candidates());
+    }
+
+    @Test
+    void oneOfManyCandidatesGetsANumberAndNoneIsLost() throws Exception {
+        List<Boolean> joined = race(rival -> {
+            Session session = open();
+            return () -> session.join(candidate(rival + 1)) && session.join(candidate(1));
+        });
+        assertEquals(1, Collections.frequency(joined, true), "holders of the number 1");
+        assertEquals(RIVALS + 1, open().candidates().size());
+    }
+
+    @Test
+    void nextLeaderHasAHigherToken() throws Exception {
+        BlockingQueue<Long> ofFirst = new LinkedBlockingQueue<>();
+        BlockingQueue<Long> ofSecond = new LinkedBlockingQueue<>();
+        try (Election second = election(ofSecond)) {
+            long token;
+            try (Election first = election(ofFirst)) {
+                first.start();
+                token = ofFirst.take();
+                second.start();
+            }
+            assertTrue(ofSecond.take() > token);
+        }
+    }
+
+    private Election election(BlockingQueue<Long> tokens) throws Exception {
+        return Election.builder(cluster)
+                .register(store())
+                .bind("127.0.0.1:0")
+                .onElected(lead -> tokens.add(lead.token()))
+                .build();
+    }
+
+    /** Prepares the operation of a rival, whose number begins at 1. */
+    private interface Rival<T> {
+        Callable<T> prepare(int number) throws Exception;
+    }
+
+    /** Runs the operations of all rivals at the same moment. */
+    private static <T> List<T> race(Rival<T> rival) throws Exception {
+        CyclicBarrier start = new CyclicBarrier(RIVALS);
+        List<Callable<T>> operations = new ArrayList<>();
+        for (int number = 1; number <= RIVALS; number++) {
+            Callable<T> operation = rival.prepare(number);
+            operations.add(() -> {
+                start.await();
+                return operation.call();
+            });
+        }
+        ExecutorService threads = Executors.newFixedThreadPool(RIVALS);
+        try {
+            List<T> results = new ArrayList<>();
+            for (Future<T> each : threads.invokeAll(operations)) {
+                results.add(each.get());
+            }
+            return results;
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+}

@@ -1,0 +1,46 @@
+# A Deployment whose pods elect a leader on Leases. docs/library/kubernetes.md explains it.
+apiVersion: v1
+kind: ServiceAccount
+metadata: { name: orders }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata: { name: leader-election }
+rules:
+  - { apiGroups: [coordination.k8s.io], resources: [leases], verbs: [get, create, update] }
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata: { name: orders-leader-election }
+roleRef: { apiGroup: rbac.authorization.k8s.io, kind: Role, name: leader-election }
+subjects: [{ kind: ServiceAccount, name: orders }]
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: { name: orders }
+spec:
+  replicas: 3
+  selector: { matchLabels: { app: orders } }
+  template:
+    metadata: { labels: { app: orders } }
+    spec:
+      serviceAccountName: orders
+      terminationGracePeriodSeconds: 60     # longer than the leader's work needs to stop
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        fsGroup: 10001                      # may read the key
+        seccompProfile: { type: RuntimeDefault }
+      containers:
+        - name: orders
+          image: orders:1
+          securityContext: { allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: { drop: [ALL] } }
+          env:                              # the properties of Spring Boot
+            - { name: REGENTE_KUBERNETES, value: "true" }
+            - { name: REGENTE_KEY, value: /keys/cluster.key }
+          volumeMounts:
+            - { name: key, mountPath: /keys, readOnly: true }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - { name: key, secret: { secretName: regente-key, defaultMode: 0440 } }   # a key that all may read is refused
+        - { name: tmp, emptyDir: {} }

@@ -1,0 +1,221 @@
+package dev.regente.support;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.security.cert.CertificateFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * The installed {@code kube-apiserver} with its etcd, on free loopback ports, with RBAC. There is no kubelet and no controller: objects are
+ * checked and stored, and no pod runs. A start takes seconds of processor time, so tests share one.
+ */
+public final class KubeApiServer implements AutoCloseable {
+    private static final String INSTALLATION =
+            "micromamba create -p DIR -c conda-forge kubernetes-server kubernetes-client etcd, and put DIR/bin on the PATH";
+    private static final long START_LIMIT_NANOS = TimeUnit.MINUTES.toNanos(5);
+
+    private final Path directory;
+    private final String adminToken = UUID.randomUUID().toString();
+    private final List<Integer> ports = freePorts();
+    private final List<Process> processes = new CopyOnWriteArrayList<>();
+    private final Thread stopAtExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "kubernetes-stop");
+    private Process server;
+
+    private KubeApiServer(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory).toAbsolutePath();
+    }
+
+    /**
+     * Starts a server and waits until it is ready. Without its programs, the calling test is {@linkplain Programs skipped}.
+     *
+     * @param directory an empty directory for its data and its logs
+     */
+    public static KubeApiServer start(Path directory) throws IOException, InterruptedException {
+        for (String program : List.of("kube-apiserver", "kubectl", "etcd")) {
+            Programs.require(program, INSTALLATION);
+        }
+        KubeApiServer started = new KubeApiServer(directory);
+        Runtime.getRuntime().addShutdownHook(started.stopAtExit);
+        started.createCredentials();
+        String peers = "http://127.0.0.1:" + started.ports.get(2);
+        started.launch(
+                "etcd",
+                "--data-dir=etcd --unsafe-no-fsync --listen-client-urls=%1$s --advertise-client-urls=%1$s".formatted(started.etcd())
+                        + " --listen-peer-urls=%1$s --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s".formatted(peers));
+        started.startAgain();
+        return started;
+    }
+
+    private static List<Integer> freePorts() throws IOException {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        try (ServerSocket one = new ServerSocket(0, 1, loopback);
+                ServerSocket two = new ServerSocket(0, 1, loopback);
+                ServerSocket three = new ServerSocket(0, 1, loopback)) {
+            return List.of(one.getLocalPort(), two.getLocalPort(), three.getLocalPort());
+        }
+    }
+
+    private String etcd() {
+        return "http://127.0.0.1:" + ports.get(1);
+    }
+
+    private void createCredentials() throws IOException, InterruptedException {
+        // signed by itself, so it is its own authority, and that of clients
+        openssl("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 30 -subj /CN=kube-apiserver"
+                + " -addext subjectAltName=IP:127.0.0.1 -keyout ca.key -out ca.crt");
+        Files.writeString(directory.resolve("tokens.csv"), adminToken + ",admin,1,system:masters\n");
+        kubeconfig("kubeconfig", port(), "default", "token: " + adminToken);
+    }
+
+    /** Runs {@code openssl} in the directory of this server, which has {@code ca.crt} and {@code ca.key}. */
+    public void openssl(String arguments) throws IOException, InterruptedException {
+        Programs.require("openssl", "apt-get install openssl");
+        if (launch("openssl", arguments).waitFor() != 0) {
+            throw new IOException("openssl failed: " + Files.readString(directory.resolve("openssl.log")));
+        }
+    }
+
+    private Process launch(String program, String arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Programs.find(program).orElseThrow().toString()));
+        command.addAll(List.of(arguments.split(" ")));
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve(program + ".log").toFile())
+                .start();
+        processes.add(process);
+        return process;
+    }
+
+    /** Kills the API server, and leaves etcd running. */
+    public void kill() {
+        server.destroyForcibly().onExit().join();
+    }
+
+    /** Starts the API server after {@link #kill}, and waits until it is ready. */
+    public void startAgain() throws IOException, InterruptedException {
+        // a loopback address may be advertised only without a reconciler; no controller creates service accounts
+        server = launch(
+                "kube-apiserver",
+                "--etcd-servers=" + etcd() + " --bind-address=127.0.0.1 --secure-port=" + port()
+                        + " --advertise-address=127.0.0.1 --endpoint-reconciler-type=none"
+                        + " --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC"
+                        + " --tls-cert-file=ca.crt --tls-private-key-file=ca.key --client-ca-file=ca.crt"
+                        + " --token-auth-file=tokens.csv --service-account-issuer=https://127.0.0.1"
+                        + " --service-account-key-file=ca.key --service-account-signing-key-file=ca.key"
+                        + " --disable-admission-plugins=ServiceAccount");
+        SSLSocketFactory tls = trustingOwnAuthority();
+        long begin = System.nanoTime();
+        while (!answers("/readyz", tls) || !answers("/api/v1/namespaces/default", tls)) {
+            if (server.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_LIMIT_NANOS) {
+                close();
+                throw new IOException("kube-apiserver did not start:\n" + Files.readString(directory.resolve("kube-apiserver.log")));
+            }
+        }
+    }
+
+    private SSLSocketFactory trustingOwnAuthority() throws IOException {
+        try (InputStream in = Files.newInputStream(directory.resolve("ca.crt"))) {
+            KeyStore trusted = KeyStore.getInstance("PKCS12");
+            trusted.load(null, null);
+            trusted.setCertificateEntry("own", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+            trust.init(trusted);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw new IOException(e);
+        }
+    }
+
+    private boolean answers(String path, SSLSocketFactory tls) {
+        try {
+            HttpsURLConnection http = (HttpsURLConnection)
+                    URI.create("https://127.0.0.1:" + port() + path).toURL().openConnection(Proxy.NO_PROXY);
+            http.setSSLSocketFactory(tls);
+            http.setReadTimeout(30_000);
+            http.setRequestProperty("Authorization", "Bearer " + adminToken);
+            return http.getResponseCode() == HttpURLConnection.HTTP_OK;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Returns the port of the API server. */
+    public int port() {
+        return ports.get(0);
+    }
+
+    /** Returns the directory with {@code ca.crt}, and the {@code kubeconfig} of an administrator. */
+    public Path directory() {
+        return directory;
+    }
+
+    /**
+     * Writes a kubeconfig into the {@link #directory}.
+     *
+     * @param loopbackPort that of this server, or of a proxy for it
+     * @param user the credentials in YAML, such as {@code token: abc}
+     */
+    public Path kubeconfig(String name, int loopbackPort, String namespace, String user) throws IOException {
+        return Files.writeString(directory.resolve(name), """
+                apiVersion: v1
+                kind: Config
+                clusters: [{ name: own, cluster: { server: "https://127.0.0.1:%d", certificate-authority: ca.crt } }]
+                users: [{ name: own, user: { %s } }]
+                contexts: [{ name: own, context: { cluster: own, user: own, namespace: %s } }]
+                current-context: own
+                """.formatted(loopbackPort, user, namespace));
+    }
+
+    /** Runs {@code kubectl} as an administrator, and returns what it printed. Throws that if it fails. */
+    public String kubectl(String... arguments) throws IOException, InterruptedException {
+        return kubectlWithInput("", arguments);
+    }
+
+    /** Does the same with this standard input. */
+    public String kubectlWithInput(String input, String... arguments) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                Programs.find("kubectl").orElseThrow().toString(),
+                "--kubeconfig=" + directory.resolve("kubeconfig"),
+                "--cache-dir=" + directory.resolve("cache")));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+        try (OutputStream in = process.getOutputStream()) {
+            in.write(input.getBytes(UTF_8));
+        }
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();
+        if (process.waitFor() != 0) {
+            throw new IOException("kubectl " + String.join(" ", arguments) + ": " + output);
+        }
+        return output;
+    }
+
+    /** Kills the server and its etcd, and waits until they have exited. */
+    @Override
+    public void close() {
+        processes.forEach(process -> process.destroyForcibly().onExit().join());
+        Runtime.getRuntime().removeShutdownHook(stopAtExit);
+    }
+}
