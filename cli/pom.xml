@@ -24,6 +24,10 @@
     </dependency>
     <dependency>
       <groupId>dev.regente</groupId>
+      <artifactId>election-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.regente</groupId>
       <artifactId>election-picocli</artifactId>
     </dependency>
     <dependency>
@@ -61,6 +65,10 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -209,6 +217,11 @@
           <!-- the boundaries of all modules are checked here, so all are built before -->
           <groupId>dev.regente</groupId>
           <artifactId>election-micrometer</artifactId>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.mariadb.jdbc</groupId>
+          <artifactId>mariadb-java-client</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

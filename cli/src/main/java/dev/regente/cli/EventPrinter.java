@@ -32,8 +32,8 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             return size() > MAX_REMEMBERED;
         }
     };
-    private final int self;
-    private final EventJson json;
+    private int self;
+    private EventJson json;
     private final PrintStream out;
     private NodeId leader;
     private long term;
@@ -42,6 +42,14 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         this.self = self;
         this.json = json ? new EventJson(self) : null;
         this.out = out;
+    }
+
+    /** Sets the number of the node, which a lease store gives at each start. */
+    void setSelf(int number) {
+        if (number != self) {
+            self = number;
+            json = json == null ? null : new EventJson(number);
+        }
     }
 
     @Override

@@ -54,7 +54,7 @@ final class LedProcess {
             ProgramProcesses.Wrappers wrappers,
             Consumer<String> log) {
         this.command = List.copyOf(command);
-        this.environment = Map.copyOf(environment);
+        this.environment = new HashMap<>(environment);
         this.grace = grace;
         this.wrappers = wrappers;
         this.log = log;
@@ -63,6 +63,11 @@ final class LedProcess {
     /** Whether the lead lasts long enough to start the program, or to let it run. */
     boolean mayRun(Lead lead) {
         return !closed && !transferWanted && lead.remaining().compareTo(grace.plus(MARGIN)) > 0;
+    }
+
+    /** Sets a variable of the next runs. Called by the thread that calls {@link #run}. */
+    void setVariable(String name, String value) {
+        environment.put(name, value);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.regente.cli;
 
+import java.util.concurrent.atomic.AtomicReference;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionEvent;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Spec;
             "",
             "Example, on one machine:",
             "  regente node --id 1 --peers 1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103 --data data/n1",
+            "Without fixed machines: regente node --kubernetes, or regente node --database URL",
             "The members of a running cluster: regente node members --help (also add, remove, move)",
             "Exit codes: 1 the node had to give up, or cannot start at this moment: start it again;",
             "2 it cannot start until somebody changes the command line, the configuration or the data;",
@@ -112,9 +114,11 @@ public final class NodeCommand implements Callable<Integer> {
 
         EventPrinter printer = new EventPrinter(node.id, events == Events.JSON, System.out);
         AtomicBoolean hasOwnRecord = new AtomicBoolean();
+        AtomicReference<Election> built = new AtomicReference<>();
         Election election;
         try {
             ElectionBuilder builder = describe().listener(event -> {
+                printer.setSelf(built.get().config().self().number());
                 printer.accept(event);
                 if (event.kind() == ElectionEvent.Kind.HALTED) {
                     end.complete(event.reason());
@@ -127,7 +131,8 @@ public final class NodeCommand implements Callable<Integer> {
             }
             observation.describe(node.id, builder);
             election = builder.build();
-            observation.startHttp(node.id, election, printer);
+            built.set(election);
+            observation.startHttp(election, printer);
             election.start();
         } catch (ElectionStartException | IOException e) {
             return fail(e.getMessage(), ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE);
@@ -138,7 +143,7 @@ public final class NodeCommand implements Callable<Integer> {
             return status;
         }
         if (probe != null) {
-            new LeadProbe(node.id, probe, election::isLeader, System::nanoTime, System.out).start();
+            new LeadProbe(election.config().self().number(), probe, election::isLeader, System::nanoTime, System.out).start();
         }
         if (commands) {
             new NodeConsole(election, new InputStreamReader(System.in, Charset.defaultCharset()), System.err).start();
@@ -164,7 +169,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private ElectionBuilder describe() {
+    private ElectionBuilder describe() throws IOException {
         if (action != null && !action.equals("replace")) {
             throw new IllegalArgumentException("'" + action + "' is not an action: give replace, or leave it out");
         }

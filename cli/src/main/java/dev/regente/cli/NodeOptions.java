@@ -1,5 +1,10 @@
 package dev.regente.cli;
 
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import java.util.List;
+import java.time.Duration;
+import java.io.IOException;
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
@@ -16,15 +21,23 @@ import picocli.CommandLine.Option;
 
 /** The options of a node that takes part in an election, for {@code regente node} and {@code regente run}. */
 final class NodeOptions {
-    @Option(names = "--id", required = true, paramLabel = "N", description = "The number of this node, 1 or more.")
+    private static final Duration STORE_LEASE = Duration.ofSeconds(3);
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec command;
+
+    /** 0 with a lease store, which gives the node its number at the start. */
+    @Option(names = "--id", paramLabel = "N", description = "The number of this node, 1 or more.")
     int id;
 
     @Option(
             names = "--peers",
-            required = true,
             paramLabel = "1=HOST:PORT,...",
             description = "All nodes with this one, the same text on each; /observer after the address of an observer.")
     private String peers;
+
+    @Mixin
+    private StoreOptions store;
 
     @Option(
             names = "--cluster",
@@ -70,20 +83,66 @@ final class NodeOptions {
     @Mixin
     private MemberOptions memberRights;
 
-    /** Creates the description of the node. */
-    ElectionBuilder describe() {
+    /** Whether a lease store confirms the leader. */
+    boolean hasStore() {
+        return store.given() != null;
+    }
+
+    /** Returns the lease. A store is slower than a voter, so its default is longer. */
+    Duration lease() {
+        boolean isTooShort = hasStore() && !isGiven("--lease") && timing.lease().compareTo(STORE_LEASE) < 0;
+        return isTooShort ? STORE_LEASE : timing.lease();
+    }
+
+    private boolean isGiven(String option) {
+        return command.commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /**
+     * Creates the description of the node.
+     *
+     * @throws IOException if its database cannot be reached now
+     */
+    ElectionBuilder describe() throws IOException {
+        ElectionBuilder builder = Election.builder(cluster).algorithm(algorithm);
+        timing.describe(builder);
+        builder.lease(lease());
+        if (hasStore()) {
+            describeStore(builder);
+        } else {
+            describePeers(builder);
+        }
+        if (priority != null) {
+            builder.priority(priority);
+        }
+        security.describe(builder);
+        if (bind != null) {
+            builder.bind(bind);
+        }
+        return builder;
+    }
+
+    private void describeStore(ElectionBuilder builder) throws IOException {
+        for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
+            if (isGiven(option)) {
+                throw new IllegalArgumentException(option + " is for fixed nodes: leave it out with " + store.given());
+            }
+        }
+        builder.register(store.open());
+    }
+
+    private void describePeers(ElectionBuilder builder) {
+        if (!isGiven("--id") || peers == null) {
+            throw new IllegalArgumentException("give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");
+        }
         if (data == null && !volatileData) {
             throw new IllegalArgumentException("give --data DIR, or --volatile for a node that forgets its promises");
         }
-        ElectionBuilder builder = Election.builder(cluster).node(id).algorithm(algorithm);
-        timing.describe(builder);
+        builder.node(id);
         try {
             builder.peers(peers);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("--peers: " + e.getMessage());
-        }
-        if (priority != null) {
-            builder.priority(priority);
         }
         if (role != null) {
             builder.role(role);
@@ -94,11 +153,6 @@ final class NodeOptions {
         if (volatileData) {
             builder.volatileData();
         }
-        security.describe(builder);
         memberRights.describe(builder);
-        if (bind != null) {
-            builder.bind(bind);
-        }
-        return builder;
     }
 }

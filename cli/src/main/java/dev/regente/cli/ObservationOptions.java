@@ -4,7 +4,6 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.Explanation;
-import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.Counters;
 import dev.regente.election.observe.ElectionHttp;
 import dev.regente.election.observe.EventLog;
@@ -100,7 +99,7 @@ final class ObservationOptions {
     }
 
     /** Starts the HTTP endpoint, if requested, before the node starts. Its address is the first event. */
-    void startHttp(int id, Election election, Consumer<ElectionEvent> events) throws IOException {
+    void startHttp(Election election, Consumer<ElectionEvent> events) throws IOException {
         if (http == null) {
             return;
         }
@@ -129,7 +128,7 @@ final class ObservationOptions {
         String url = "http://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + address.getPort() + "/";
         events.accept(new ElectionEvent(
                 ElectionEvent.Kind.EXPLAIN,
-                NodeId.of(id),
+                election.config().self(),
                 0,
                 false,
                 "http",

@@ -44,6 +44,9 @@ import picocli.CommandLine.Spec;
             "Example, on each of three machines, with its own --id:",
             "  regente run --id 1 --peers 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101 --data data/n1 \\",
             "    --key cluster.key -- python3 worker.py",
+            "In each pod of a Deployment, or on any machines that share a database:",
+            "  regente run --cluster worker --kubernetes -- python3 worker.py",
+            "  regente run --cluster worker --database jdbc:postgresql://db/orders?user=orders -- python3 worker.py",
             "Exit codes: that of the program, if it exits by itself, but 1 for its 2; 1 the node had to give up, or cannot",
             "start at this moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
         })
@@ -89,7 +92,11 @@ public final class RunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         Duration needed =
                 grace.plus(LedProcess.MARGIN).plus(node.timing.heartbeat().multipliedBy(HEARTBEATS_IN_LEASE));
-        if (node.timing.lease().compareTo(needed) < 0) {
+        if (node.hasStore()) {
+            // a store renews the lease only after a third of it, and needs time to answer
+            needed = grace.plus(LedProcess.MARGIN).multipliedBy(2);
+        }
+        if (node.lease().compareTo(needed) < 0) {
             throw new IllegalArgumentException("the program must end before the lease does: --grace " + grace.toMillis()
                     + "ms needs a --lease of " + needed.toMillis() + "ms or more");
         }
@@ -102,7 +109,7 @@ public final class RunCommand implements Callable<Integer> {
         }
         LedProcess led = new LedProcess(
                 program,
-                Map.of("REGENTE_CLUSTER", node.cluster, "REGENTE_NODE", Integer.toString(node.id)),
+                Map.of("REGENTE_CLUSTER", node.cluster),
                 grace,
                 wrappers,
                 this::say);
@@ -114,7 +121,6 @@ public final class RunCommand implements Callable<Integer> {
             ElectionBuilder builder = node.describe()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
-                    .asksBeforeHandOff()
                     .onElected(lead -> elected.release())
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.HALTED) {
@@ -124,10 +130,13 @@ public final class RunCommand implements Callable<Integer> {
                             led.setTransferWanted(true);
                         }
                     });
+            if (!node.hasStore()) {
+                builder.asksBeforeHandOff(); // only a change of the members asks for a transfer
+            }
             observation.describe(node.id, builder);
             election = builder.build();
             observation.startHttp(
-                    node.id, election, event -> say(event.explanation().toString()));
+                    election, event -> say(event.explanation().toString()));
             election.start();
         } catch (ElectionStartException | IOException e) {
             say(e.getMessage());
@@ -162,6 +171,7 @@ public final class RunCommand implements Callable<Integer> {
                 elected.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                 continue;
             }
+            led.setVariable("REGENTE_NODE", Integer.toString(election.config().self().number()));
             OptionalInt status = led.run(lead.get());
             if (status.isPresent()) {
                 // supervisors take 2 for a wrong configuration, and do not restart

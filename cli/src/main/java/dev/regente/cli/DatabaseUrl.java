@@ -1,0 +1,58 @@
+package dev.regente.cli;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.pool.HikariPool;
+import dev.regente.election.JdbcRegister;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.security.CredentialException;
+import dev.regente.election.security.SecretFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.regex.Pattern;
+
+/** Opens the database of {@code --database}. No message quotes the URL. */
+final class DatabaseUrl {
+    private static final Pattern WITH_PASSWORD = Pattern.compile("(?i)[?&;](password|pwd)=|//[^/?;]*:[^/?;]*@");
+    private static final long CONNECT_MILLIS = 5_000;
+
+    private DatabaseUrl() {}
+
+    /**
+     * Connects to a database.
+     *
+     * @param passwordFile null for the password of the environment, or none
+     * @throws IOException if that fails now, and may succeed later
+     */
+    static LeaseStore open(String url, Path passwordFile) throws IOException {
+        if (WITH_PASSWORD.matcher(url).find()) {
+            throw new IllegalArgumentException("--database contains a password, which other users of this machine can"
+                    + " see: use --database-password FILE or the variable REGENTE_DATABASE_PASSWORD");
+        }
+        HikariConfig pool = new HikariConfig();
+        try {
+            DriverManager.getDriver(url);
+            pool.setPassword(
+                    passwordFile == null
+                            ? System.getenv("REGENTE_DATABASE_PASSWORD")
+                            : SecretFile.firstLine("--database-password", passwordFile));
+        } catch (SQLException e) {
+            throw new IllegalArgumentException("no driver accepts --database: give a URL like"
+                    + " jdbc:postgresql://HOST/NAME?user=USER, or put the jar of your driver into REGENTE_CLASSPATH");
+        } catch (CredentialException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+        pool.setJdbcUrl(url);
+        pool.setMaximumPoolSize(1);
+        pool.setConnectionTimeout(CONNECT_MILLIS);
+        System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.com.zaxxer.hikari", "error");
+        try {
+            return JdbcRegister.of(new HikariDataSource(pool));
+        } catch (HikariPool.PoolInitializationException e) {
+            // without a cause it counts as temporary
+            throw new IOException("the database of the election cannot be used: " + e.getCause().getMessage());
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.regente.cli;
+
+import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.lease.LeaseStore;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The options that let a lease store confirm the leader, in the place of a majority of fixed nodes. */
+final class StoreOptions {
+    @Option(
+            names = "--kubernetes",
+            description = "Elect on Kubernetes Leases, with KUBECONFIG or the service account of this pod. Needs no --id,"
+                    + " --peers or --data. Give each application of a namespace its own --cluster.")
+    private boolean kubernetes;
+
+    @Option(
+            names = "--database",
+            paramLabel = "URL",
+            description = "Elect in this database, such as jdbc:postgresql://db/orders?user=orders. Needs no --id, --peers"
+                    + " or --data. Give each application of a database its own --cluster.")
+    private String database;
+
+    @Option(
+            names = "--database-password",
+            paramLabel = "FILE",
+            description = "The file with the password of --database (the variable REGENTE_DATABASE_PASSWORD).")
+    private Path password;
+
+    /** Returns the option that names a store; null if there is none. */
+    String given() {
+        if (kubernetes && database != null) {
+            throw new IllegalArgumentException("give --kubernetes or --database, not both");
+        }
+        if (password != null && database == null) {
+            throw new IllegalArgumentException("--database-password belongs to --database");
+        }
+        return kubernetes ? "--kubernetes" : database == null ? null : "--database";
+    }
+
+    /** Returns the store that is {@link #given}. The launcher adds its libraries to the class path only if one is. */
+    LeaseStore open() throws IOException {
+        return kubernetes ? KubernetesLeases.fromEnvironment() : DatabaseUrl.open(database, password);
+    }
+}
