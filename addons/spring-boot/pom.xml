@@ -30,6 +30,11 @@
       <artifactId>election-micrometer</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.regente</groupId>
+      <artifactId>election-kubernetes</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-autoconfigure</artifactId>
       <version>${boot3.version}</version>
@@ -137,4 +142,22 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- see the parent -->
+    <profile>
+      <id>checks</id>
+      <activation>
+        <property>
+          <name>!regente.lean</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

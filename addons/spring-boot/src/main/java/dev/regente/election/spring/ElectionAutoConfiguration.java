@@ -38,7 +38,7 @@ public class ElectionAutoConfiguration {
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             boolean asks = new NodeSettings(context.getEnvironment()).hasElection();
             return new ConditionOutcome(
-                    asks, asks ? "an election is configured" : "neither regente.peers nor regente.database is set");
+                    asks, asks ? "an election is configured" : "none of regente.peers, regente.database and regente.kubernetes is set");
         }
     }
 
@@ -95,6 +95,14 @@ public class ElectionAutoConfiguration {
                 .heartbeat(properties.heartbeat())
                 .timeout(properties.timeout());
         String peers = settings.peers();
+        if (settings.usesKubernetes()) {
+            if (properties.database() || !peers.isBlank()) {
+                throw new SettingException(
+                        "regente.kubernetes=true and " + (properties.database() ? "regente.database" : "regente.peers") + " are both set, and only one of them can choose the leader",
+                        "remove one of them");
+            }
+            builder.register(new KubernetesSettings(environment).leases(properties.reachableAt()));
+        }
         if (!peers.isBlank()) {
             if (properties.database()) {
                 throw new SettingException(
@@ -107,7 +115,7 @@ public class ElectionAutoConfiguration {
             builder.register(
                     new DatabaseSettings(environment).register(ApplicationDatabase.require(databases), properties));
         }
-        if (!properties.database() || settings.isGiven("regente.lease")) {
+        if (!settings.usesLeaseStore() || settings.isGiven("regente.lease")) {
             builder.lease(properties.lease());
         }
         Path data = settings.path("regente.data", properties.data());
@@ -122,7 +130,7 @@ public class ElectionAutoConfiguration {
         if (properties.advertise() != null) {
             builder.advertise(properties.advertise());
         }
-        if (properties.key() != null) {
+        if (properties.key() != null && (properties.openPort() || !settings.usesKubernetes())) {
             builder.security(Security.key(settings.file("regente.key", properties.key())));
         }
         return properties.insecure() ? builder.insecure() : builder;

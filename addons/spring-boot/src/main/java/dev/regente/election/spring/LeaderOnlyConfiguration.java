@@ -34,7 +34,7 @@ public class LeaderOnlyConfiguration {
                 new JobFactory(
                         () -> slots(store, database, environment),
                         new EmbeddedValueResolver(beans),
-                        new NodeSettings(environment).usesDatabase()),
+                        new NodeSettings(environment).usesLeaseStore()),
                 () -> scheduling.stream().findAny().isPresent(),
                 // not from ElectionProperties, which exist only together with an election of the starter
                 new NodeSettings(environment).stopTimeout());
@@ -49,6 +49,8 @@ public class LeaderOnlyConfiguration {
             return own;
         } else if (directory != null) {
             return SlotStore.inFiles(directory);
+        } else if (settings.usesKubernetes()) {
+            return new KubernetesSettings(environment).slots();
         }
         DataSource only = ApplicationDatabase.find(
                 database,

@@ -37,9 +37,19 @@ final class NodeSettings {
         return read("regente.database", Bindable.of(Boolean.class)).orElse(false);
     }
 
+    /** Whether Kubernetes Leases confirm leaders. */
+    boolean usesKubernetes() {
+        return read("regente.kubernetes", Bindable.of(Boolean.class)).orElse(false);
+    }
+
+    /** Whether a lease store confirms leaders, and not a majority of peers. */
+    boolean usesLeaseStore() {
+        return usesDatabase() || usesKubernetes();
+    }
+
     /** Whether the application asks for an election. A profile can switch it off with an empty value. */
     boolean hasElection() {
-        return usesDatabase() || !peers().isBlank();
+        return usesLeaseStore() || !peers().isBlank();
     }
 
     /** Returns the peers as one text; empty if there are none. In YAML they may also be a list. */
@@ -73,13 +83,13 @@ final class NodeSettings {
      */
     String cluster() {
         String given = environment.getProperty("regente.cluster");
-        if (given != null || !usesDatabase()) {
+        if (given != null || !usesLeaseStore()) {
             return given == null ? ElectionProperties.CLUSTER : given;
         }
         String application = environment.getProperty("spring.application.name", "");
         if (application.isBlank()) {
             throw new SettingException(
-                    "regente.database=true needs a name that tells this application from others in the same database",
+                    usesDatabase() ? "regente.database=true needs a name that tells this application from others in the same database" : "regente.kubernetes=true needs a name that tells this application from others in the same namespace",
                     "set spring.application.name, or regente.cluster");
         }
         return application;

@@ -1,0 +1,45 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.schedule.SlotStore;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+
+/** Applies {@code regente.kubernetes=true} to the election and to the slots. Only this class uses the optional add-on. */
+final class KubernetesSettings {
+    private final Environment environment;
+
+    KubernetesSettings(Environment environment) {
+        if (!ClassUtils.isPresent("dev.regente.election.kubernetes.KubernetesLeases", getClass().getClassLoader())) {
+            throw new SettingException(
+                    "regente.kubernetes=true needs the add-on for Kubernetes",
+                    "add the dependency dev.regente:election-kubernetes");
+        }
+        this.environment = environment;
+    }
+
+    LeaseStore leases(@Nullable String reachableAt) {
+        return reachableAt == null || reachableAt.isBlank() ? open() : open().reachableAt(reachableAt);
+    }
+
+    SlotStore slots() {
+        return open().slots(new NodeSettings(environment).cluster());
+    }
+
+    /** A test may set {@code KUBECONFIG} as a property, which hides the variable. */
+    private KubernetesLeases open() {
+        String kubeconfig = environment.getProperty("KUBECONFIG");
+        try {
+            return kubeconfig == null || kubeconfig.equals(System.getenv("KUBECONFIG"))
+                    ? KubernetesLeases.fromEnvironment()
+                    : KubernetesLeases.fromKubeconfig(Path.of(kubeconfig));
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(
+                    "regente.kubernetes=true, but " + e.getMessage(),
+                    "run in a pod with a service account, or set KUBECONFIG");
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package dev.regente.election.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.Election;
+import dev.regente.support.KubeApiServer;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** {@code regente.kubernetes=true}, against a real API server. */
+class KubernetesJobsIT {
+    @TempDir
+    Path directory;
+
+    @EnableScheduling
+    static class Job {
+        private final BlockingQueue<Boolean> runs = new LinkedBlockingQueue<>();
+
+        @Scheduled(fixedRate = 500)
+        @LeaderOnly(name = "report")
+        public void run() {
+            runs.add(true);
+        }
+
+        public BlockingQueue<Boolean> runs() {
+            return runs;
+        }
+    }
+
+    @Import({ElectionAutoConfiguration.class, ApplicationAvailabilityBean.class, Job.class})
+    static class Application {}
+
+    private AnnotationConfigApplicationContext start(String name, String value) {
+        AnnotationConfigApplicationContext context = TestContext.start(
+                null,
+                Application.class,
+                "regente.kubernetes", "true",
+                "spring.application.name", "orders",
+                "KUBECONFIG", directory.resolve("kubeconfig").toString(),
+                name, value);
+        AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
+        return context;
+    }
+
+    @Test
+    @Timeout(600)
+    void jobMovesWithTheLeadershipAndKeepsItsSlotsInLeases() throws Exception {
+        try (KubeApiServer server = KubeApiServer.start(directory)) {
+            AnnotationConfigApplicationContext second;
+            try (AnnotationConfigApplicationContext first = start("any", "")) {
+                first.getBean(Job.class).runs().take();
+                assertThat(first.getBean(Election.class).config().lease()).hasSeconds(3);
+                second = start("any", "");
+            }
+            try (second) {
+                second.getBean(Job.class).runs().take();
+                assertThat(server.kubectl("get", "leases")).contains("orders ", "orders.slots1.report", "orders.slots2.report");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "regente.peers, 1=127.0.0.1:0, regente.kubernetes=true and regente.peers are both set",
+        "regente.database, true, regente.kubernetes=true and regente.database are both set",
+        "spring.application.name, '', needs a name that tells this application from others in the same namespace",
+        "any, '', kubeconfig does not exist"
+    })
+    void wrongSettingIsNamed(String name, String value, String message) {
+        assertThatThrownBy(() -> start(name, value)).hasStackTraceContaining(message);
+    }
+}
