@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>dev.regente</groupId>
+      <artifactId>election-kubernetes</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.regente</groupId>
       <artifactId>election-picocli</artifactId>
     </dependency>
     <dependency>

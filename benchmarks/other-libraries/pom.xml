@@ -16,6 +16,7 @@
 
   <properties>
     <curator.version>5.9.0</curator.version>
+    <fabric8.version>7.4.0</fabric8.version>
     <jgroups.version>5.5.7.Final</jgroups.version>
     <jraft.version>1.3.15.bugfix</jraft.version>
     <shedlock.version>6.9.2</shedlock.version>
@@ -61,6 +62,23 @@
       <groupId>org.springframework.integration</groupId>
       <artifactId>spring-integration-jdbc</artifactId>
       <version>${spring-integration.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-client</artifactId>
+      <version>${fabric8.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- its Netty is not that of the others -->
+          <groupId>io.fabric8</groupId>
+          <artifactId>kubernetes-httpclient-vertx</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.fabric8</groupId>
+      <artifactId>kubernetes-httpclient-jdk</artifactId>
+      <version>${fabric8.version}</version>
     </dependency>
     <dependency>
       <groupId>com.zaxxer</groupId>

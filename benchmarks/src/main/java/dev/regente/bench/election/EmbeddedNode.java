@@ -1,5 +1,7 @@
 package dev.regente.bench.election;
 
+import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.Security;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.Algorithm;
@@ -27,6 +29,9 @@ public final class EmbeddedNode {
     /** The argument for one election without a name, in place of a number of named elections. */
     static final int ONE_ELECTION = 0;
 
+    /** In place of the addresses: the Leases of {@code KUBECONFIG}. The path of a shared key may follow. */
+    static final String KUBERNETES = "kubernetes:";
+
     private static final String DATABASE = "jdbc:";
 
     private EmbeddedNode() {}
@@ -41,7 +46,7 @@ public final class EmbeddedNode {
                 .lease(millis(args[8]));
         int elections = Integer.parseInt(args[5]);
         if (elections == ONE_ELECTION) {
-            boolean isByDatabase = args[1].startsWith(DATABASE);
+            boolean isByDatabase = args[1].startsWith(DATABASE) || args[1].startsWith(KUBERNETES);
             Election election = builder.listener(isByDatabase ? EmbeddedNode::printOwnLead : event -> print(0, event))
                     .build()
                     .start();
@@ -66,6 +71,13 @@ public final class EmbeddedNode {
     }
 
     private static ElectionBuilder builder(String id, String peers, String data) {
+        if (peers.startsWith(KUBERNETES)) {
+            String key = peers.substring(KUBERNETES.length());
+            return Election.builder(data)
+                    .register(KubernetesLeases.fromEnvironment())
+                    .security(key.isEmpty() ? Security.NONE : Security.key(Path.of(key)))
+                    .bind("127.0.0.1:0");
+        }
         if (!peers.startsWith(DATABASE)) {
             return Election.builder("bench")
                     .node(Integer.parseInt(id))

@@ -59,7 +59,7 @@ public final class FailoverBench extends Measurement {
             names = "--beside",
             split = ",",
             description = "Also measure other libraries: curator, jgroups, sofa-jraft; with --database, shedlock and"
-                    + " spring-integration.")
+                    + " spring-integration; with --kubernetes, fabric8.")
     private List<String> libraries = List.of();
 
     @Option(
@@ -70,6 +70,12 @@ public final class FailoverBench extends Measurement {
                             + " modes kill and stop; no --floor, no --embedded.")
     private boolean withDatabase;
 
+    @Option(
+            names = "--kubernetes",
+            description = "The same on the Leases of the API server that KUBECONFIG names, with and without connected peers."
+                    + " Needs kubectl, and the right to read /metrics.")
+    private boolean withKubernetes;
+
     @Option(names = "--seed", defaultValue = "1", description = "Seed for the random waits between trials (1).")
     private long seed;
 
@@ -78,8 +84,10 @@ public final class FailoverBench extends Measurement {
         check();
         NodePrograms programs = NodePrograms.of(options);
         if (withDatabase) {
-            return new DatabaseFailover(programs, libraries, trials, this::trials)
-                    .measure(report, modes, newDirectory());
+            return new StoreFailover(programs, modes, libraries, trials, this::trials).measureWithDatabase(report, newDirectory());
+        }
+        if (withKubernetes) {
+            return KubernetesFailover.measure(new StoreFailover(programs, modes, libraries, trials, this::trials), programs, report, newDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
             if (libraries.isEmpty()) {
@@ -120,6 +128,9 @@ public final class FailoverBench extends Measurement {
 
     private void check() {
         options.check();
+        if (withDatabase && withKubernetes) {
+            throw new IllegalArgumentException("give --database or --kubernetes, not both");
+        }
         between("--trials", trials, 1, 10_000);
         if (ownProgram != null && !(ownProgram.contains("{id}") && ownProgram.contains("{peers}"))) {
             throw new IllegalArgumentException("--program needs {id} and {peers}, which become those of each node");

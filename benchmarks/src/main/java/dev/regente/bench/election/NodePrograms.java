@@ -95,12 +95,12 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         return (id, peers, data) -> Arguments.of(java, EmbeddedNode.class.getName(), id, peers, data, settings);
     }
 
-    /** Starts {@link EmbeddedNode} with a database that confirms the leader. */
-    NodeCluster.Command withDatabase(String url, String algorithm, String level) {
+    /** Starts {@link EmbeddedNode} with a lease store that confirms the leader. */
+    NodeCluster.Command withStore(String url, String cluster, String algorithm, String level) {
         // a node of the launcher has no driver of a database
         List<String> java = List.of(jvm.get(0), "-Xmx256m", "-cp", System.getProperty("java.class.path"));
         NodeCluster.Command program = embedded(java, algorithm, level, EmbeddedNode.ONE_ELECTION);
-        Path name = Path.of("bench-" + algorithm + "-" + level);
+        Path name = Path.of(cluster + "-" + algorithm + "-" + level);
         return (id, peers, data) -> program.of(id, url, name);
     }
 

@@ -32,10 +32,10 @@ final class OtherLibraries implements AutoCloseable {
     /**
      * Rejects unknown names, and libraries that are not built yet.
      *
-     * @param url the database of libraries that elect by one; null for the others
+     * @param url the lease store of libraries that elect by one; null for the others
      */
     OtherLibraries(NodePrograms nodes, List<String> names, String url) {
-        programs = url == null ? PROGRAMS : PROGRAMS_WITH_DATABASE;
+        programs = url == null ? PROGRAMS : url.startsWith(EmbeddedNode.KUBERNETES) ? Map.of("fabric8", "Fabric8Elector") : PROGRAMS_WITH_DATABASE;
         database = url == null
                 ? List.of()
                 : List.of(url, nodes.options().timing.lease().toMillis());

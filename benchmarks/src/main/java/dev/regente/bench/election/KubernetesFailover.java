@@ -1,0 +1,62 @@
+package dev.regente.bench.election;
+
+import dev.regente.bench.tool.Report;
+import dev.regente.election.kubernetes.KubernetesLeases;
+import dev.regente.election.security.CredentialException;
+import dev.regente.election.security.SharedKeyFile;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.UUID;
+
+/** What {@link StoreFailover} needs to measure on the Kubernetes API server of {@code KUBECONFIG}. */
+final class KubernetesFailover {
+    private KubernetesFailover() {}
+
+    /** Measures all programs one after the other, each on Leases with a new name. */
+    static boolean measure(StoreFailover failover, NodePrograms programs, Report report, Path directory)
+            throws IOException, InterruptedException {
+        if (System.getenv().getOrDefault("KUBECONFIG", "").isEmpty()) {
+            throw new IllegalArgumentException("--kubernetes needs KUBECONFIG, with an API server for tests");
+        }
+        String leases = KubernetesLeases.fromEnvironment().toString();
+        Path key = Files.createDirectories(directory).resolve("cluster.key");
+        try {
+            new SharedKeyFile(key).create();
+        } catch (CredentialException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        String name = "bench-" + UUID.randomUUID().toString().substring(0, 8);
+        List<StoreFailover.Variant> variants = List.of(
+                new StoreFailover.Variant("", EmbeddedNode.KUBERNETES + key, name + "-peers"),
+                new StoreFailover.Variant(", without peers", EmbeddedNode.KUBERNETES, name));
+        try (OtherLibraries others = new OtherLibraries(programs, failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
+            return failover.measure(
+                    report,
+                    "Fail-over on Kubernetes Leases",
+                    "requests",
+                    "*Requests* is how many for Leases reach the API server in a minute without failures, by its own"
+                            + " metrics, which include its own few. The run leaves " + name + "-* among " + leases + ".",
+                    variants,
+                    others,
+                    KubernetesFailover::countRequests);
+        }
+    }
+
+    private static long countRequests() {
+        ProcessBuilder kubectl = new ProcessBuilder("kubectl", "get", "--raw", "/metrics").redirectError(ProcessBuilder.Redirect.INHERIT);
+        try (BufferedReader metrics = kubectl.start().inputReader(StandardCharsets.UTF_8)) {
+            return metrics.lines()
+                    .filter(line -> line.startsWith("apiserver_request_total{") && line.contains("resource=\"leases\""))
+                    .map(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
+                    .reduce(Long::sum)
+                    .orElseThrow(() -> new IOException("kubectl get --raw /metrics shows no requests for Leases"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,136 @@
+package dev.regente.bench.election;
+
+import dev.regente.bench.tool.PostgresServer;
+import dev.regente.bench.tool.Report;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.LongSupplier;
+
+/**
+ * Fail-overs of instances that elect a leader by a lease store, and the requests that they send meanwhile. An instance reports only that
+ * it leads itself: other libraries tell it no more.
+ */
+final class StoreFailover {
+    private static final List<String> MODES = List.of("kill", "stop");
+
+    /**
+     * A way to run our instances.
+     *
+     * @param label follows the algorithm in the table
+     * @param store as {@link EmbeddedNode} takes it
+     * @param cluster begins the name of the cluster
+     */
+    record Variant(String label, String store, String cluster) {}
+
+    private final List<String> failures;
+    private final NodePrograms programs;
+    private final List<String> libraries;
+    private final int count;
+    private final BiFunction<FailoverTrials.Kind, NodeCluster.Command, FailoverTrials> trials;
+
+    /**
+     * Creates a measurement.
+     *
+     * @param libraries the other libraries to measure
+     * @param count trials of each kind
+     * @param trials creates the trials of one kind
+     */
+    StoreFailover(
+            NodePrograms programs,
+            List<String> modes,
+            List<String> libraries,
+            int count,
+            BiFunction<FailoverTrials.Kind, NodeCluster.Command, FailoverTrials> trials) {
+        failures = modes.stream().filter(MODES::contains).toList();
+        if (failures.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--mode is " + String.join(",", modes) + ": with --database or --kubernetes, give kill or stop");
+        }
+        this.programs = programs;
+        this.libraries = libraries;
+        this.count = count;
+        this.trials = trials;
+    }
+
+    List<String> libraries() {
+        return libraries;
+    }
+
+    /** Starts a PostgreSQL in this directory, and measures all programs on it. */
+    boolean measureWithDatabase(Report report, Path directory) throws IOException, InterruptedException {
+        try (PostgresServer database = new PostgresServer(directory);
+                OtherLibraries others = new OtherLibraries(programs, libraries, database.url())) {
+            return measure(
+                    report,
+                    "Fail-over with a database",
+                    "statements",
+                    "*Statements* is how many reach the database in a minute without failures, from all instances"
+                            + " together; BEGIN, COMMIT, SET and the checks of the pool do not count.",
+                    List.of(new Variant("", database.url(), "bench")),
+                    others,
+                    database.countStatements());
+        } catch (SQLException e) {
+            throw new IOException("PostgreSQL: " + e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Measures all programs one after the other.
+     *
+     * @param counted the name of the last column, which {@code counter} fills and {@code meaning} explains
+     */
+    boolean measure(Report report, String title, String counted, String meaning, List<Variant> variants, OtherLibraries others, LongSupplier counter)
+            throws IOException, InterruptedException {
+        report.begin(
+                title,
+                libraries.isEmpty() ? "" : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.",
+                "Milliseconds from the signal until another instance leads. " + meaning);
+        report.columns("program | level | instances | failure | trials | median | p99 | max"
+                + " | changed again within 0.5 s | failed | " + counted);
+        boolean held = true;
+        for (FailoverTrials each : kinds(variants, others)) {
+            held &= run(report, each, counter) || libraries.contains(each.kind.program());
+        }
+        return held;
+    }
+
+    private List<FailoverTrials> kinds(List<Variant> variants, OtherLibraries others) throws IOException {
+        ClusterOptions options = programs.options();
+        List<FailoverTrials> all = new ArrayList<>();
+        for (int size : options.sizes) {
+            for (String failure : failures) {
+                for (String algorithm : options.algorithms) {
+                    for (String level : options.levels) {
+                        for (Variant variant : variants) {
+                            all.add(trials.apply(
+                                    new FailoverTrials.Kind(algorithm + variant.label(), level, size, failure),
+                                    programs.withStore(variant.store(), variant.cluster(), algorithm, level)));
+                        }
+                    }
+                }
+                for (String library : libraries) {
+                    all.add(trials.apply(new FailoverTrials.Kind(library, "-", size, failure), others.node(library)));
+                }
+            }
+        }
+        return all;
+    }
+
+    private boolean run(Report report, FailoverTrials each, LongSupplier statements)
+            throws IOException, InterruptedException {
+        try (each) {
+            double perMinute = each.growthPerMinute(statements);
+            for (int i = 0; i < count; i++) {
+                each.next();
+            }
+            report.row(
+                    "%s | %d | %s | %d | %d | %.0f",
+                    each.kind.cells(), each.all.size(), each.all.cells(), each.changedAgain, each.failed, perMinute);
+            return each.held(count);
+        }
+    }
+}
