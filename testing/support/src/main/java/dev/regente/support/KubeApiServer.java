@@ -122,7 +122,7 @@ public final class KubeApiServer implements AutoCloseable {
                         + " --service-cluster-ip-range=10.96.0.0/24 --authorization-mode=RBAC"
                         + " --tls-cert-file=ca.crt --tls-private-key-file=ca.key --client-ca-file=ca.crt"
                         + " --token-auth-file=tokens.csv --service-account-issuer=https://127.0.0.1"
-                        + " --service-account-key-file=ca.key --service-account-signing-key-file=ca.key"
+                        + " --service-account-key-file=ca.crt --service-account-signing-key-file=ca.key"
                         + " --disable-admission-plugins=ServiceAccount");
         SSLSocketFactory tls = trustingOwnAuthority();
         long begin = System.nanoTime();
