@@ -52,7 +52,8 @@ final class DatabaseUrl {
             return JdbcRegister.of(new HikariDataSource(pool));
         } catch (HikariPool.PoolInitializationException e) {
             // without a cause it counts as temporary
-            throw new IOException("the database of the election cannot be used: " + e.getCause().getMessage());
+            throw new IOException("the database of the election cannot be used: "
+                    + e.getCause().getMessage());
         }
     }
 }

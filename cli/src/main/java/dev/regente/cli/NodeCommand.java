@@ -1,6 +1,5 @@
 package dev.regente.cli;
 
-import java.util.concurrent.atomic.AtomicReference;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionEvent;
@@ -20,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -143,7 +143,8 @@ public final class NodeCommand implements Callable<Integer> {
             return status;
         }
         if (probe != null) {
-            new LeadProbe(election.config().self().number(), probe, election::isLeader, System::nanoTime, System.out).start();
+            new LeadProbe(election.config().self().number(), probe, election::isLeader, System::nanoTime, System.out)
+                    .start();
         }
         if (commands) {
             new NodeConsole(election, new InputStreamReader(System.in, Charset.defaultCharset()), System.err).start();

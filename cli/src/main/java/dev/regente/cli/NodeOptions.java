@@ -1,10 +1,5 @@
 package dev.regente.cli;
 
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import java.util.List;
-import java.time.Duration;
-import java.io.IOException;
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
@@ -15,9 +10,14 @@ import dev.regente.election.picocli.NodeRoleConverter;
 import dev.regente.election.picocli.PriorityConverter;
 import dev.regente.election.picocli.SecurityOptions;
 import dev.regente.election.picocli.TimingOptions;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of a node that takes part in an election, for {@code regente node} and {@code regente run}. */
 final class NodeOptions {
@@ -133,7 +133,8 @@ final class NodeOptions {
 
     private void describePeers(ElectionBuilder builder) {
         if (!isGiven("--id") || peers == null) {
-            throw new IllegalArgumentException("give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");
+            throw new IllegalArgumentException(
+                    "give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");
         }
         if (data == null && !volatileData) {
             throw new IllegalArgumentException("give --data DIR, or --volatile for a node that forgets its promises");

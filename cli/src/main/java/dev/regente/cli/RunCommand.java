@@ -107,12 +107,7 @@ public final class RunCommand implements Callable<Integer> {
         if (!wrappers.setpriv()) {
             say("without setpriv of util-linux the program goes on if this process is killed");
         }
-        LedProcess led = new LedProcess(
-                program,
-                Map.of("REGENTE_CLUSTER", node.cluster),
-                grace,
-                wrappers,
-                this::say);
+        LedProcess led = new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, wrappers, this::say);
         String[] halted = new String[1];
         Semaphore elected = new Semaphore(0);
         Election election;
@@ -135,8 +130,7 @@ public final class RunCommand implements Callable<Integer> {
             }
             observation.describe(node.id, builder);
             election = builder.build();
-            observation.startHttp(
-                    election, event -> say(event.explanation().toString()));
+            observation.startHttp(election, event -> say(event.explanation().toString()));
             election.start();
         } catch (ElectionStartException | IOException e) {
             say(e.getMessage());
@@ -171,7 +165,8 @@ public final class RunCommand implements Callable<Integer> {
                 elected.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                 continue;
             }
-            led.setVariable("REGENTE_NODE", Integer.toString(election.config().self().number()));
+            led.setVariable(
+                    "REGENTE_NODE", Integer.toString(election.config().self().number()));
             OptionalInt status = led.run(lead.get());
             if (status.isPresent()) {
                 // supervisors take 2 for a wrong configuration, and do not restart

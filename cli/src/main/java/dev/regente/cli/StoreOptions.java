@@ -10,15 +10,17 @@ import picocli.CommandLine.Option;
 final class StoreOptions {
     @Option(
             names = "--kubernetes",
-            description = "Elect on Kubernetes Leases, with KUBECONFIG or the service account of this pod. Needs no --id,"
-                    + " --peers or --data. Give each application of a namespace its own --cluster.")
+            description =
+                    "Elect on Kubernetes Leases, with KUBECONFIG or the service account of this pod. Needs no --id,"
+                            + " --peers or --data. Give each application of a namespace its own --cluster.")
     private boolean kubernetes;
 
     @Option(
             names = "--database",
             paramLabel = "URL",
-            description = "Elect in this database, such as jdbc:postgresql://db/orders?user=orders. Needs no --id, --peers"
-                    + " or --data. Give each application of a database its own --cluster.")
+            description =
+                    "Elect in this database, such as jdbc:postgresql://db/orders?user=orders. Needs no --id, --peers"
+                            + " or --data. Give each application of a database its own --cluster.")
     private String database;
 
     @Option(

@@ -42,8 +42,14 @@ class LeaseStoreCommandsIT {
     }
 
     private Process start(String... arguments) throws IOException {
-        List<String> words = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"), Main.class.getName()));
+        List<String> words = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        words.addAll(List.of(
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName()));
         words.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(words)
                 .redirectErrorStream(true)
@@ -69,7 +75,8 @@ class LeaseStoreCommandsIT {
     @Test
     void programMovesToTheNextPodWithAHigherToken() throws Exception {
         try (KubeApiServer server = KubeApiServer.start(directory.resolve("server"))) {
-            environment.put("KUBECONFIG", server.directory().resolve("kubeconfig").toString());
+            environment.put(
+                    "KUBECONFIG", server.directory().resolve("kubeconfig").toString());
             environment.put("HOSTNAME", "pod-a");
             Process first = start("run", "--kubernetes", "--", "sh", "-c", PRINTS + "exec sleep 600");
             awaitOutput(first, "runs on 1 with 1");
@@ -98,7 +105,15 @@ class LeaseStoreCommandsIT {
             assertThat(refused.waitFor()).as("may succeed later").isEqualTo(1);
             assertThat(output(refused)).contains("the database of the election cannot be used", "Access denied");
 
-            Process byFile = start("run", url, "--database-password=" + file, "--bind=127.0.0.1:0", "--", "sh", "-c", PRINTS + "exit 7");
+            Process byFile = start(
+                    "run",
+                    url,
+                    "--database-password=" + file,
+                    "--bind=127.0.0.1:0",
+                    "--",
+                    "sh",
+                    "-c",
+                    PRINTS + "exit 7");
             assertThat(byFile.waitFor()).as(output(byFile)).isEqualTo(7);
             environment.put("REGENTE_DATABASE_PASSWORD", "s3cret");
             Process byVariable = start("run", url, "--bind=127.0.0.1:0", "--", "sh", "-c", PRINTS + "exit 7");

@@ -79,7 +79,8 @@ public abstract class LeaseStoreContract {
     }
 
     private static Candidate renewed(Candidate it) {
-        return new Candidate(it.number(), it.identity(), "127.0.0.1:7101", it.heartbeats() + 1, it.settings(), it.secret());
+        return new Candidate(
+                it.number(), it.identity(), "127.0.0.1:7101", it.heartbeats() + 1, it.settings(), it.secret());
     }
 
     @Test

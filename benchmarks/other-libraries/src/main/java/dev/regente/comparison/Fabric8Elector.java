@@ -20,7 +20,8 @@ public final class Fabric8Elector {
         Duration lease = Duration.ofMillis(Long.parseLong(args[6]));
         KubernetesClient client = new KubernetesClientBuilder().build();
         // a new identity for each process, as a new pod has a new name
-        LeaseLock lock = new LeaseLock(client.getNamespace(), name, UUID.randomUUID().toString());
+        LeaseLock lock =
+                new LeaseLock(client.getNamespace(), name, UUID.randomUUID().toString());
         CompletableFuture<?> running = client.leaderElector()
                 .withConfig(new LeaderElectionConfigBuilder()
                         .withName(name)

@@ -1,7 +1,5 @@
 package dev.regente.bench.election;
 
-import dev.regente.election.kubernetes.KubernetesLeases;
-import dev.regente.election.Security;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.Algorithm;
@@ -13,6 +11,8 @@ import dev.regente.election.ElectionNode;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.Safety;
+import dev.regente.election.Security;
+import dev.regente.election.kubernetes.KubernetesLeases;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

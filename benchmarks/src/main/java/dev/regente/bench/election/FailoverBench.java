@@ -72,8 +72,9 @@ public final class FailoverBench extends Measurement {
 
     @Option(
             names = "--kubernetes",
-            description = "The same on the Leases of the API server that KUBECONFIG names, with and without connected peers."
-                    + " Needs kubectl, and the right to read /metrics.")
+            description =
+                    "The same on the Leases of the API server that KUBECONFIG names, with and without connected peers."
+                            + " Needs kubectl, and the right to read /metrics.")
     private boolean withKubernetes;
 
     @Option(names = "--seed", defaultValue = "1", description = "Seed for the random waits between trials (1).")
@@ -84,10 +85,15 @@ public final class FailoverBench extends Measurement {
         check();
         NodePrograms programs = NodePrograms.of(options);
         if (withDatabase) {
-            return new StoreFailover(programs, modes, libraries, trials, this::trials).measureWithDatabase(report, newDirectory());
+            return new StoreFailover(programs, modes, libraries, trials, this::trials)
+                    .measureWithDatabase(report, newDirectory());
         }
         if (withKubernetes) {
-            return KubernetesFailover.measure(new StoreFailover(programs, modes, libraries, trials, this::trials), programs, report, newDirectory());
+            return KubernetesFailover.measure(
+                    new StoreFailover(programs, modes, libraries, trials, this::trials),
+                    programs,
+                    report,
+                    newDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
             if (libraries.isEmpty()) {

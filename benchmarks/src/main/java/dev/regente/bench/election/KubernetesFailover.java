@@ -34,13 +34,15 @@ final class KubernetesFailover {
         List<StoreFailover.Variant> variants = List.of(
                 new StoreFailover.Variant("", EmbeddedNode.KUBERNETES + key, name + "-peers"),
                 new StoreFailover.Variant(", without peers", EmbeddedNode.KUBERNETES, name));
-        try (OtherLibraries others = new OtherLibraries(programs, failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
+        try (OtherLibraries others =
+                new OtherLibraries(programs, failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
             return failover.measure(
                     report,
                     "Fail-over on Kubernetes Leases",
                     "requests",
                     "*Requests* is how many for Leases reach the API server in a minute without failures, by its own"
-                            + " metrics, which include its own few. The run leaves " + name + "-* among " + leases + ".",
+                            + " metrics, which include its own few. The run leaves " + name + "-* among " + leases
+                            + ".",
                     variants,
                     others,
                     KubernetesFailover::countRequests);
@@ -48,7 +50,8 @@ final class KubernetesFailover {
     }
 
     private static long countRequests() {
-        ProcessBuilder kubectl = new ProcessBuilder("kubectl", "get", "--raw", "/metrics").redirectError(ProcessBuilder.Redirect.INHERIT);
+        ProcessBuilder kubectl = new ProcessBuilder("kubectl", "get", "--raw", "/metrics")
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
         try (BufferedReader metrics = kubectl.start().inputReader(StandardCharsets.UTF_8)) {
             return metrics.lines()
                     .filter(line -> line.startsWith("apiserver_request_total{") && line.contains("resource=\"leases\""))

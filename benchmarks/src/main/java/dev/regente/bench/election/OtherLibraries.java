@@ -35,7 +35,11 @@ final class OtherLibraries implements AutoCloseable {
      * @param url the lease store of libraries that elect by one; null for the others
      */
     OtherLibraries(NodePrograms nodes, List<String> names, String url) {
-        programs = url == null ? PROGRAMS : url.startsWith(EmbeddedNode.KUBERNETES) ? Map.of("fabric8", "Fabric8Elector") : PROGRAMS_WITH_DATABASE;
+        programs = url == null
+                ? PROGRAMS
+                : url.startsWith(EmbeddedNode.KUBERNETES)
+                        ? Map.of("fabric8", "Fabric8Elector")
+                        : PROGRAMS_WITH_DATABASE;
         database = url == null
                 ? List.of()
                 : List.of(url, nodes.options().timing.lease().toMillis());

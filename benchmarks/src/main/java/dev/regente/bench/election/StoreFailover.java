@@ -83,11 +83,20 @@ final class StoreFailover {
      *
      * @param counted the name of the last column, which {@code counter} fills and {@code meaning} explains
      */
-    boolean measure(Report report, String title, String counted, String meaning, List<Variant> variants, OtherLibraries others, LongSupplier counter)
+    boolean measure(
+            Report report,
+            String title,
+            String counted,
+            String meaning,
+            List<Variant> variants,
+            OtherLibraries others,
+            LongSupplier counter)
             throws IOException, InterruptedException {
         report.begin(
                 title,
-                libraries.isEmpty() ? "" : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.",
+                libraries.isEmpty()
+                        ? ""
+                        : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.",
                 "Milliseconds from the signal until another instance leads. " + meaning);
         report.columns("program | level | instances | failure | trials | median | p99 | max"
                 + " | changed again within 0.5 s | failed | " + counted);

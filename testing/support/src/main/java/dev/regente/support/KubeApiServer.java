@@ -60,8 +60,10 @@ public final class KubeApiServer implements AutoCloseable {
         String peers = "http://127.0.0.1:" + started.ports.get(2);
         started.launch(
                 "etcd",
-                "--data-dir=etcd --unsafe-no-fsync --listen-client-urls=%1$s --advertise-client-urls=%1$s".formatted(started.etcd())
-                        + " --listen-peer-urls=%1$s --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s".formatted(peers));
+                "--data-dir=etcd --unsafe-no-fsync --listen-client-urls=%1$s --advertise-client-urls=%1$s"
+                                .formatted(started.etcd())
+                        + " --listen-peer-urls=%1$s --initial-advertise-peer-urls=%1$s --initial-cluster=default=%1$s"
+                                .formatted(peers));
         started.startAgain();
         return started;
     }
@@ -96,7 +98,8 @@ public final class KubeApiServer implements AutoCloseable {
     }
 
     private Process launch(String program, String arguments) throws IOException {
-        List<String> command = new ArrayList<>(List.of(Programs.find(program).orElseThrow().toString()));
+        List<String> command =
+                new ArrayList<>(List.of(Programs.find(program).orElseThrow().toString()));
         command.addAll(List.of(arguments.split(" ")));
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())
@@ -129,7 +132,8 @@ public final class KubeApiServer implements AutoCloseable {
         while (!answers("/readyz", tls) || !answers("/api/v1/namespaces/default", tls)) {
             if (server.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_LIMIT_NANOS) {
                 close();
-                throw new IOException("kube-apiserver did not start:\n" + Files.readString(directory.resolve("kube-apiserver.log")));
+                throw new IOException(
+                        "kube-apiserver did not start:\n" + Files.readString(directory.resolve("kube-apiserver.log")));
             }
         }
     }
@@ -138,7 +142,8 @@ public final class KubeApiServer implements AutoCloseable {
         try (InputStream in = Files.newInputStream(directory.resolve("ca.crt"))) {
             KeyStore trusted = KeyStore.getInstance("PKCS12");
             trusted.load(null, null);
-            trusted.setCertificateEntry("own", CertificateFactory.getInstance("X.509").generateCertificate(in));
+            trusted.setCertificateEntry(
+                    "own", CertificateFactory.getInstance("X.509").generateCertificate(in));
             TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLS");

@@ -78,7 +78,8 @@ final class ClusterState {
             SortedMap<Integer, Candidate> listed = candidatesIn(before);
             boolean result = change.test(listed);
             JsonNode after = toJson(listed);
-            if (after.toString().equals(before.toString()) || leases.write(lease.withAnnotation(STATE, after)) != null) {
+            if (after.toString().equals(before.toString())
+                    || leases.write(lease.withAnnotation(STATE, after)) != null) {
                 storedToken = highestToken;
                 storedMillis = longestMillis;
                 candidates = List.copyOf(listed.values());

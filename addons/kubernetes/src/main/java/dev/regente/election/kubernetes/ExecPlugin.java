@@ -27,7 +27,10 @@ final class ExecPlugin implements Access.Tokens {
     ExecPlugin(JsonNode exec, Path directory) {
         name = exec.path("command").asText();
         List<String> command = new ArrayList<>();
-        command.add(Path.of(name).getParent() == null ? name : directory.resolve(name).toString());
+        command.add(
+                Path.of(name).getParent() == null
+                        ? name
+                        : directory.resolve(name).toString());
         exec.path("args").forEach(argument -> command.add(argument.asText()));
         program = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
         for (JsonNode variable : exec.path("env")) {

@@ -65,8 +65,8 @@ final class Kubeconfig {
 
     private static JsonNode parse(Path path) throws IOException {
         try {
-            Object values =
-                    new Yaml(new SafeConstructor(new LoaderOptions())).load(new ByteArrayInputStream(Access.read(path)));
+            Object values = new Yaml(new SafeConstructor(new LoaderOptions()))
+                    .load(new ByteArrayInputStream(Access.read(path)));
             return values == null ? Leases.JSON.createObjectNode() : Leases.JSON.valueToTree(values);
         } catch (YAMLException | IllegalArgumentException e) {
             // without the cause, which quotes the line
@@ -82,7 +82,8 @@ final class Kubeconfig {
                 .map(file -> file.text("current-context"))
                 .filter(name -> !name.isEmpty())
                 .findFirst()
-                .orElseThrow(() -> new IOException("it has no current-context: set one with kubectl config use-context"));
+                .orElseThrow(
+                        () -> new IOException("it has no current-context: set one with kubectl config use-context"));
         Part context = find("context", current);
         Part cluster = find("cluster", context.text("cluster"));
         Part user = context.text("user").isEmpty()
@@ -127,7 +128,9 @@ final class Kubeconfig {
     private static URI url(Part cluster, String key, String schemes) throws IOException {
         try {
             URI url = new URI(cluster.text(key));
-            if (url.getHost() != null && String.valueOf(url.getScheme()).matches(schemes) && url.getUserInfo() == null) {
+            if (url.getHost() != null
+                    && String.valueOf(url.getScheme()).matches(schemes)
+                    && url.getUserInfo() == null) {
                 return url;
             }
         } catch (URISyntaxException e) {

@@ -57,7 +57,8 @@ record Lease(ObjectNode json) {
 
     /** Returns the JSON in one of Regente's annotations; a missing node if there is none. */
     JsonNode annotation(String key) {
-        String text = json.path("metadata").path("annotations").path(PREFIX + key).asText("");
+        String text =
+                json.path("metadata").path("annotations").path(PREFIX + key).asText("");
         return Leases.parse(text.getBytes(UTF_8));
     }
 

@@ -91,13 +91,15 @@ final class LeaseSession implements LeaseStore.Session {
                 stored.path("identity").asLong(),
                 stored.path("version").asLong());
         state.observe(record.token(), record.lease());
-        boolean isSameHolder = lease.holder().equals(stored.path("holderIdentity").asText(""));
+        boolean isSameHolder =
+                lease.holder().equals(stored.path("holderIdentity").asText(""));
         if (isSameHolder && lease.uid().equals(stored.path("uid").asText())) {
             return remember(election, lease, record);
         }
         if (!isSameHolder && !lease.holder().isEmpty()) {
             throw new LeaseStore.RefusedException("the Lease " + lease.name() + " is held by '"
-                    + lease.holder().replaceAll("\\p{Cntrl}", " ") + "', which is another kind of elector: stop that one and then"
+                    + lease.holder().replaceAll("\\p{Cntrl}", " ")
+                    + "', which is another kind of elector: stop that one and then"
                     + " delete the Lease, or give this cluster another name");
         }
         return write(election, lease, state.unknownRecord(), false);
@@ -115,8 +117,8 @@ final class LeaseSession implements LeaseStore.Session {
                 .put("version", record.version())
                 .put("holderIdentity", holder)
                 .put("uid", lease.uid());
-        Lease written =
-                leases.write(lease.withHolder(holder, record.lease(), isAcquired).withAnnotation(RECORD, stored));
+        Lease written = leases.write(
+                lease.withHolder(holder, record.lease(), isAcquired).withAnnotation(RECORD, stored));
         return written == null ? null : remember(election, written, record);
     }
 
@@ -169,7 +171,7 @@ final class LeaseSession implements LeaseStore.Session {
 
     @Override
     public void leave(Candidate candidate) throws IOException {
-        state.update(listed ->
-                listed.values().removeIf(each -> each.isSame(candidate) && each.heartbeats() == candidate.heartbeats()));
+        state.update(listed -> listed.values()
+                .removeIf(each -> each.isSame(candidate) && each.heartbeats() == candidate.heartbeats()));
     }
 }

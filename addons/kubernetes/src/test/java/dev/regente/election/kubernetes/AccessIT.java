@@ -12,6 +12,7 @@ import dev.regente.election.Safety;
 import dev.regente.kit.FaultProxy;
 import dev.regente.support.KubeApiServer;
 import dev.regente.support.Programs;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,8 @@ class AccessIT {
         replaceToken(TestCluster.token());
         Map<String, String> pod =
                 Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", "" + server().port());
-        try (Election election = election(KubernetesLeases.find(pod, directory, false)).start()) {
+        try (Election election =
+                election(KubernetesLeases.find(pod, directory, false)).start()) {
             await(election::isLeader);
             replaceToken("expired-token");
             awaitExplanation(election, "401 Unauthorized");
@@ -68,15 +70,18 @@ class AccessIT {
     void startWithoutARoleSaysWhatIsMissing() throws Exception {
         try (Election election = election(TestCluster.store().inNamespace("kube-public"))) {
             assertThatThrownBy(election::start)
-                    .isInstanceOfSatisfying(ElectionStartException.class, e -> assertThat(e.isTemporary()).isTrue())
+                    .isInstanceOfSatisfying(ElectionStartException.class, e -> assertThat(e.isTemporary())
+                            .isTrue())
                     .hasMessageContainingAll("403 Forbidden", "system:serviceaccount:default:orders", "kube-public");
         }
     }
 
     @Test
     void silentServerIsExplainedAndTheElectionRecovers() throws Exception {
-        try (FaultProxy proxy = FaultProxy.to(new InetSocketAddress("127.0.0.1", server().port()), 1);
-                Election election = election(KubernetesLeases.fromKubeconfig(TestCluster.kubeconfig(proxy.port()))).start()) {
+        try (FaultProxy proxy =
+                        FaultProxy.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), server().port()), 1);
+                Election election = election(KubernetesLeases.fromKubeconfig(TestCluster.kubeconfig(proxy.port())))
+                        .start()) {
             await(election::isLeader);
             proxy.cut();
             awaitExplanation(election, "timeout: https://127.0.0.1:" + proxy.port() + " did not answer");
@@ -113,8 +118,9 @@ class AccessIT {
                 echo "$KUBERNETES_EXEC_INFO" >>"$0.runs"
                 echo '{"status":{"token":"'"$TOKEN"'","expirationTimestamp":"2999-01-01T00:00:00Z"}}'
                 """);
-        KubernetesLeases store = as("exec: { apiVersion: client.authentication.k8s.io/v1, command: %s, args: [%s], env: [{ name: TOKEN, value: %s }] }"
-                .formatted(shell, plugin, TestCluster.token()));
+        KubernetesLeases store = as(
+                "exec: { apiVersion: client.authentication.k8s.io/v1, command: %s, args: [%s], env: [{ name: TOKEN, value: %s }] }"
+                        .formatted(shell, plugin, TestCluster.token()));
         assertThat(store.open(cluster).read("election").holder()).isZero();
         assertThat(Files.readAllLines(directory.resolve("plugin.runs")))
                 .hasSize(2)
@@ -125,7 +131,8 @@ class AccessIT {
     void serverOfAnotherAuthorityIsRefused() throws Exception {
         Path file = TestCluster.kubeconfig(server().port());
         Files.writeString(file, Files.readString(file).replace(", certificate-authority: ca.crt", ""));
-        assertThatThrownBy(() -> KubernetesLeases.fromKubeconfig(file).open(cluster).candidates())
+        assertThatThrownBy(() ->
+                        KubernetesLeases.fromKubeconfig(file).open(cluster).candidates())
                 .hasMessageContaining("SSLHandshakeException");
     }
 }

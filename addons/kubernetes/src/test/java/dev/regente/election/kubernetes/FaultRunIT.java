@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.regente.election.security.SharedKeyFile;
 import dev.regente.kit.FaultProxy;
 import dev.regente.kit.ProcessCluster;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,16 +61,22 @@ class FaultRunIT {
         FaultRunNode.KINDS.forEach(kind -> spans.put(kind, new TreeMap<>()));
         List<List<String>> commands = new ArrayList<>();
         for (int id = 1; id <= 3; id++) {
-            FaultProxy proxy = FaultProxy.to(new InetSocketAddress("127.0.0.1", server().port()), id);
+            FaultProxy proxy =
+                    FaultProxy.to(new InetSocketAddress(InetAddress.getLoopbackAddress(), server().port()), id);
             proxies.add(proxy);
             commands.add(ProcessCluster.java(
                     List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx64m"),
                     FaultRunNode.class.getName(),
                     // the leases differ, as in a rolling update
-                    List.of(TestCluster.kubeconfig(proxy.port()).toString(), key.toString(), prefix, "" + (LEASE_MILLIS + 300 * (id - 1)))));
+                    List.of(
+                            TestCluster.kubeconfig(proxy.port()).toString(),
+                            key.toString(),
+                            prefix,
+                            "" + (LEASE_MILLIS + 300 * (id - 1)))));
         }
         Map<Fault, Integer> counts = new EnumMap<>(Fault.class);
-        try (ProcessCluster nodes = new ProcessCluster(directory, 3, id -> commands.get(id - 1)).listener(this::heard)) {
+        try (ProcessCluster nodes =
+                new ProcessCluster(directory, 3, id -> commands.get(id - 1)).listener(this::heard)) {
             nodes.startAll();
             long end = System.nanoTime() + DURATION.toNanos();
             do {
@@ -90,7 +97,7 @@ class FaultRunIT {
     }
 
     private void apply(Fault fault, ProcessCluster nodes, int leader) throws Exception {
-        long lasting = LEASE_MILLIS + random.nextInt(LEASE_MILLIS);
+        long lasting = (long) LEASE_MILLIS + random.nextInt(LEASE_MILLIS);
         switch (fault) {
             case KILL -> {
                 nodes.kill(leader);
@@ -115,7 +122,8 @@ class FaultRunIT {
             case DELETE -> {
                 Map<String, Long> before = lastTokens();
                 delete("");
-                await(() -> lastTokens().entrySet().stream().allMatch(now -> now.getValue() > before.get(now.getKey())));
+                await(() ->
+                        lastTokens().entrySet().stream().allMatch(now -> now.getValue() > before.get(now.getKey())));
             }
             case DELETE_STATE -> {
                 Map<String, Long> before = lastTokens();
@@ -141,8 +149,12 @@ class FaultRunIT {
     }
 
     private long highestStoredToken(String kind) throws Exception {
-        Leases leases = new Leases(new ApiServer(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")))), "default");
-        return leases.get(prefix + "-" + kind + ".regente.state").annotation("state").path("highestToken").asLong();
+        Leases leases = new Leases(
+                new ApiServer(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")))), "default");
+        return leases.get(prefix + "-" + kind + ".regente.state")
+                .annotation("state")
+                .path("highestToken")
+                .asLong();
     }
 
     private synchronized void heard(int node, String line) {
@@ -151,7 +163,11 @@ class FaultRunIT {
             tokens.add(line);
         } else if (words[0].equals("LEADS") && words.length == 5) {
             Span seen = new Span(node, Long.parseLong(words[4]), Long.parseLong(words[3]));
-            spans.get(words[1]).merge(Long.parseLong(words[2]), seen, (first, last) -> new Span(node, first.fromNanos(), last.untilNanos()));
+            spans.get(words[1])
+                    .merge(
+                            Long.parseLong(words[2]),
+                            seen,
+                            (first, last) -> new Span(node, first.fromNanos(), last.untilNanos()));
         }
     }
 
@@ -171,7 +187,8 @@ class FaultRunIT {
     }
 
     private synchronized boolean allLeadAfter(long nanos) {
-        return spans.values().stream().allMatch(all -> !all.isEmpty() && all.lastEntry().getValue().untilNanos() - nanos > 0);
+        return spans.values().stream()
+                .allMatch(all -> !all.isEmpty() && all.lastEntry().getValue().untilNanos() - nanos > 0);
     }
 
     private synchronized void check() {
@@ -180,7 +197,9 @@ class FaultRunIT {
             assertThat(all).as(kind).hasSizeGreaterThan(1);
             all.forEach((token, span) -> all.tailMap(token, false).forEach((later, next) -> {
                 if (kind.startsWith("leased")) {
-                    assertThat(next.fromNanos() - span.untilNanos()).as("%s: from the end of %d to the start of %d", kind, token, later).isPositive();
+                    assertThat(next.fromNanos() - span.untilNanos())
+                            .as("%s: from the end of %d to the start of %d", kind, token, later)
+                            .isPositive();
                 }
             }));
         });

@@ -49,7 +49,8 @@ class KubeconfigIT {
             token: s3cret | auth-provider: { name: oidc } | has auth-provider
             namespace: shop | namespace: ../shop | is not a namespace
             """)
-    void wrongFileIsRefusedWithItsCauseAndWithoutItsSecret(String right, String wrong, String message) throws IOException {
+    void wrongFileIsRefusedWithItsCauseAndWithoutItsSecret(String right, String wrong, String message)
+            throws IOException {
         Path file = write("config", CONFIG.replace(right, wrong));
         assertThatThrownBy(() -> KubernetesLeases.fromKubeconfig(file))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -60,13 +61,20 @@ class KubeconfigIT {
     @Test
     void firstFileOfKubeconfigDecidesAndAPodComesFirstOnlyInCluster() throws IOException {
         Path first = write("first", "contexts: [{ name: x, context: { cluster: c, namespace: mine } }]");
-        String files = String.join(File.pathSeparator, directory.resolve("missing").toString(), first.toString(), write("second", CONFIG).toString());
-        assertThat(KubernetesLeases.find(Map.of("KUBECONFIG", files), directory, false)).hasToString("the Leases of the namespace mine");
+        String files = String.join(
+                File.pathSeparator,
+                directory.resolve("missing").toString(),
+                first.toString(),
+                write("second", CONFIG).toString());
+        assertThat(KubernetesLeases.find(Map.of("KUBECONFIG", files), directory, false))
+                .hasToString("the Leases of the namespace mine");
 
         Map<String, String> pod = Map.of("KUBECONFIG", files, "KUBERNETES_SERVICE_HOST", "127.0.0.1");
         assertThat(KubernetesLeases.find(pod, directory, true)).hasToString("the Leases of the namespace mine");
-        assertThatThrownBy(() -> KubernetesLeases.find(pod, directory, false)).hasMessageContaining("automountServiceAccountToken");
-        assertThatThrownBy(() -> KubernetesLeases.find(Map.of(), directory, true)).hasMessageContaining("set KUBECONFIG");
+        assertThatThrownBy(() -> KubernetesLeases.find(pod, directory, false))
+                .hasMessageContaining("automountServiceAccountToken");
+        assertThatThrownBy(() -> KubernetesLeases.find(Map.of(), directory, true))
+                .hasMessageContaining("set KUBECONFIG");
     }
 
     @ParameterizedTest
@@ -95,11 +103,18 @@ class KubeconfigIT {
         });
         server.start();
         try {
-            Path file = write("config", CONFIG.replace("https://127.0.0.1:1", "http://127.0.0.1:" + server.getAddress().getPort()));
+            Path file = write(
+                    "config",
+                    CONFIG.replace(
+                            "https://127.0.0.1:1",
+                            "http://127.0.0.1:" + server.getAddress().getPort()));
             Session session = KubernetesLeases.fromKubeconfig(file).open("orders");
             assertThatThrownBy(session::candidates).hasMessageContaining(message);
             assertThatThrownBy(session::candidates).hasMessageContaining(message);
-            assertThat(writes).as("no token in plaintext").hasSize(writesOfTwoCalls).containsOnly("null");
+            assertThat(writes)
+                    .as("no token in plaintext")
+                    .hasSize(writesOfTwoCalls)
+                    .containsOnly("null");
         } finally {
             server.stop(0);
         }

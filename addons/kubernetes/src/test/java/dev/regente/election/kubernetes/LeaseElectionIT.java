@@ -58,7 +58,8 @@ class LeaseElectionIT {
 
     private static LeaseRecord take(Session session, long token) throws Exception {
         LeaseRecord held = new LeaseRecord(token, 1, LeaseRecord.newIdentity(LONG), token);
-        assertThat(session.compareAndSet("election", session.read("election"), held)).isEqualTo(held);
+        assertThat(session.compareAndSet("election", session.read("election"), held))
+                .isEqualTo(held);
         return held;
     }
 
@@ -66,7 +67,11 @@ class LeaseElectionIT {
     void kubectlShowsTheHolderAndPeersWithAKeyTransferTheLeadership(@TempDir Path directory) throws Exception {
         Path key = directory.resolve("cluster.key");
         new SharedKeyFile(key).create();
-        ElectionBuilder quiet = builder().safety(Safety.TOKENS).lease(LONG).timeout(LONG.dividedBy(2)).security(Security.key(key));
+        ElectionBuilder quiet = builder()
+                .safety(Safety.TOKENS)
+                .lease(LONG)
+                .timeout(LONG.dividedBy(2))
+                .security(Security.key(key));
         Election first = start(quiet);
         assertThat(leads.take().token()).isEqualTo(1);
         assertThat(server().kubectl("get", "lease", cluster)).containsPattern(cluster + " +\\S+_n1 ");

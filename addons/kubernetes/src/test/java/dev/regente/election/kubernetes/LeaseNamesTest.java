@@ -11,18 +11,45 @@ class LeaseNamesTest {
     @Test
     void namesAreFixed() {
         LeaseNames names = new LeaseNames("orders");
-        assertThat(List.of(names.election("election"), names.election("mail"), names.election("A"), names.state(), names.slots("report", 2)))
-                .containsExactly("orders", "orders.mail", "orders.a--559aead08264d579", "orders.regente.state", "orders.slots2.report");
+        assertThat(List.of(
+                        names.election("election"),
+                        names.election("mail"),
+                        names.election("A"),
+                        names.state(),
+                        names.slots("report", 2)))
+                .containsExactly(
+                        "orders",
+                        "orders.mail",
+                        "orders.a--559aead08264d579",
+                        "orders.regente.state",
+                        "orders.slots2.report");
     }
 
     @Test
     void anyNamesGiveValidAndDifferentOnes() {
-        List<String> texts = List.of("a", "A", "a.b", "a-b", "a--b", "-a", "a ", "ç", "_", "regente", "state", "slots1", "a--559aead08264d579", "a".repeat(63), "a".repeat(64), "a".repeat(44) + "_b".repeat(20));
+        List<String> texts = List.of(
+                "a",
+                "A",
+                "a.b",
+                "a-b",
+                "a--b",
+                "-a",
+                "a ",
+                "ç",
+                "_",
+                "regente",
+                "state",
+                "slots1",
+                "a--559aead08264d579",
+                "a".repeat(63),
+                "a".repeat(64),
+                "a".repeat(44) + "_b".repeat(20));
         List<String> all = new ArrayList<>();
         for (String cluster : texts) {
             LeaseNames names = new LeaseNames(cluster);
             all.addAll(List.of(names.state(), names.election("election")));
-            texts.forEach(text -> all.addAll(List.of(names.election(text), names.slots(text, 1), names.slots(text, 2))));
+            texts.forEach(
+                    text -> all.addAll(List.of(names.election(text), names.slots(text, 1), names.slots(text, 2))));
         }
         String label = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
         assertThat(all).doesNotHaveDuplicates().allMatch(name -> name.matches(label + "(\\." + label + "){0,2}"));

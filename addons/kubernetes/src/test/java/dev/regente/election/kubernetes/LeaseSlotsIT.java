@@ -4,11 +4,11 @@ import static dev.regente.election.kubernetes.TestCluster.await;
 import static dev.regente.election.kubernetes.TestCluster.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.sql.SQLException;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

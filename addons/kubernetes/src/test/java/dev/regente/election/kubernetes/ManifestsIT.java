@@ -25,7 +25,12 @@ class ManifestsIT {
     @BeforeAll
     static void createNamespace() throws Exception {
         server().kubectl("create", "namespace", NAMESPACE);
-        server().kubectl("label", "namespace", NAMESPACE, "pod-security.kubernetes.io/enforce=restricted", "pod-security.kubernetes.io/warn=restricted");
+        server().kubectl(
+                        "label",
+                        "namespace",
+                        NAMESPACE,
+                        "pod-security.kubernetes.io/enforce=restricted",
+                        "pod-security.kubernetes.io/warn=restricted");
     }
 
     private static List<String> manifests() throws IOException {
@@ -35,7 +40,8 @@ class ManifestsIT {
             for (Path file : Stream.concat(docs, top).toList()) {
                 if (file.toString().endsWith(".md")) {
                     IN_PAGE.matcher(Files.readString(file)).results().forEach(block -> all.add(block.group(1)));
-                } else if (file.toString().endsWith(".yaml") && Files.readString(file).contains("apiVersion:")) {
+                } else if (file.toString().endsWith(".yaml")
+                        && Files.readString(file).contains("apiVersion:")) {
                     all.add(Files.readString(file));
                 }
             }
@@ -51,12 +57,17 @@ class ManifestsIT {
         }
         all.add(object);
         if (object.path("spec").path("template").path("spec") instanceof ObjectNode template) {
-            ObjectNode pod = Leases.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Pod");
+            ObjectNode pod =
+                    Leases.JSON.createObjectNode().put("apiVersion", "v1").put("kind", "Pod");
             pod.putObject("metadata").put("name", "of-template");
             ObjectNode spec = template.deepCopy();
             for (JsonNode claim : object.path("spec").path("volumeClaimTemplates")) {
                 String name = claim.path("metadata").path("name").asText();
-                spec.withArray("volumes").addObject().put("name", name).putObject("persistentVolumeClaim").put("claimName", name);
+                spec.withArray("volumes")
+                        .addObject()
+                        .put("name", name)
+                        .putObject("persistentVolumeClaim")
+                        .put("claimName", name);
             }
             all.add(pod.set("spec", spec));
         }
@@ -67,14 +78,29 @@ class ManifestsIT {
         for (String manifest : manifests) {
             new Yaml().loadAll(manifest).forEach(object -> addWithPods(Leases.JSON.valueToTree(object), objects));
         }
-        String input = String.join("\n", objects.stream().map(JsonNode::toString).toList());
-        return server().kubectlWithInput(input, "create", "-n", NAMESPACE, "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f", "-");
+        String input =
+                String.join("\n", objects.stream().map(JsonNode::toString).toList());
+        return server().kubectlWithInput(
+                        input,
+                        "create",
+                        "-n",
+                        NAMESPACE,
+                        "--dry-run=server",
+                        "--validate=strict",
+                        "--warnings-as-errors",
+                        "-f",
+                        "-");
     }
 
     @Test
     void everyManifestIsAccepted() throws Exception {
         assertThat(create(manifests()))
-                .contains("deployment.apps/orders", "statefulset.apps/orders", "statefulset.apps/sales-1", "job.batch/regente-sweep", "pod/of-template");
+                .contains(
+                        "deployment.apps/orders",
+                        "statefulset.apps/orders",
+                        "statefulset.apps/sales-1",
+                        "job.batch/regente-sweep",
+                        "pod/of-template");
     }
 
     @Test

@@ -23,7 +23,10 @@ final class TestCluster {
         if (server == null) {
             Path target = Files.createDirectories(HOME.resolve("addons/kubernetes/target"));
             KubeApiServer started = KubeApiServer.start(Files.createTempDirectory(target, "api-server"));
-            started.kubectl("apply", "-f", HOME.resolve("docs/cluster/kubernetes-leases.yaml").toString());
+            started.kubectl(
+                    "apply",
+                    "-f",
+                    HOME.resolve("docs/cluster/kubernetes-leases.yaml").toString());
             token = started.kubectl("create", "token", "orders", "--duration=24h");
             server = started;
             // RBAC learns of a binding a moment later

@@ -38,7 +38,10 @@ public class ElectionAutoConfiguration {
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
             boolean asks = new NodeSettings(context.getEnvironment()).hasElection();
             return new ConditionOutcome(
-                    asks, asks ? "an election is configured" : "none of regente.peers, regente.database and regente.kubernetes is set");
+                    asks,
+                    asks
+                            ? "an election is configured"
+                            : "none of regente.peers, regente.database and regente.kubernetes is set");
         }
     }
 
@@ -98,7 +101,8 @@ public class ElectionAutoConfiguration {
         if (settings.usesKubernetes()) {
             if (properties.database() || !peers.isBlank()) {
                 throw new SettingException(
-                        "regente.kubernetes=true and " + (properties.database() ? "regente.database" : "regente.peers") + " are both set, and only one of them can choose the leader",
+                        "regente.kubernetes=true and " + (properties.database() ? "regente.database" : "regente.peers")
+                                + " are both set, and only one of them can choose the leader",
                         "remove one of them");
             }
             builder.register(new KubernetesSettings(environment).leases(properties.reachableAt()));

@@ -13,7 +13,8 @@ final class KubernetesSettings {
     private final Environment environment;
 
     KubernetesSettings(Environment environment) {
-        if (!ClassUtils.isPresent("dev.regente.election.kubernetes.KubernetesLeases", getClass().getClassLoader())) {
+        if (!ClassUtils.isPresent(
+                "dev.regente.election.kubernetes.KubernetesLeases", getClass().getClassLoader())) {
             throw new SettingException(
                     "regente.kubernetes=true needs the add-on for Kubernetes",
                     "add the dependency dev.regente:election-kubernetes");

@@ -89,7 +89,9 @@ final class NodeSettings {
         String application = environment.getProperty("spring.application.name", "");
         if (application.isBlank()) {
             throw new SettingException(
-                    usesDatabase() ? "regente.database=true needs a name that tells this application from others in the same database" : "regente.kubernetes=true needs a name that tells this application from others in the same namespace",
+                    usesDatabase()
+                            ? "regente.database=true needs a name that tells this application from others in the same database"
+                            : "regente.kubernetes=true needs a name that tells this application from others in the same namespace",
                     "set spring.application.name, or regente.cluster");
         }
         return application;

@@ -48,10 +48,14 @@ class KubernetesJobsIT {
         AnnotationConfigApplicationContext context = TestContext.start(
                 null,
                 Application.class,
-                "regente.kubernetes", "true",
-                "spring.application.name", "orders",
-                "KUBECONFIG", directory.resolve("kubeconfig").toString(),
-                name, value);
+                "regente.kubernetes",
+                "true",
+                "spring.application.name",
+                "orders",
+                "KUBECONFIG",
+                directory.resolve("kubeconfig").toString(),
+                name,
+                value);
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         return context;
     }
@@ -68,7 +72,8 @@ class KubernetesJobsIT {
             }
             try (second) {
                 second.getBean(Job.class).runs().take();
-                assertThat(server.kubectl("get", "leases")).contains("orders ", "orders.slots1.report", "orders.slots2.report");
+                assertThat(server.kubectl("get", "leases"))
+                        .contains("orders ", "orders.slots1.report", "orders.slots2.report");
             }
         }
     }
