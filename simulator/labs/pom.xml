@@ -47,6 +47,14 @@
         </includes>
       </resource>
       <resource>
+        <!-- the manual in a project in Python -->
+        <directory>${project.basedir}/../../docs/course</directory>
+        <targetPath>labs</targetPath>
+        <includes>
+          <include>python*.md</include>
+        </includes>
+      </resource>
+      <resource>
         <!-- the documentation of the types that students use; the list is in ProjectLibrary -->
         <directory>${project.basedir}/../../election-lib/src/main/java</directory>
         <targetPath>sources</targetPath>

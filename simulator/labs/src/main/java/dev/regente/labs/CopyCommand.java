@@ -41,6 +41,7 @@ final class CopyCommand extends LabCommand.Base {
         for (String language : new String[] {"en/", "pt/"}) {
             names.add(language + "README.md");
             names.add(language + lab.kernel() + ".java");
+            names.add(language + PythonSource.fileOf(lab.kernel()));
         }
         for (String each : names) {
             Optional<String> text = files.read(each); // a class may be in English only

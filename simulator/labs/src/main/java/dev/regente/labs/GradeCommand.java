@@ -109,6 +109,11 @@ final class GradeCommand extends LabCommand.Base {
             description = "Seconds after which a submission that hangs is ended, and not graded (600).")
     private long mostSeconds;
 
+    @Option(
+            names = "--python-without-sandbox",
+            description = "Runs submissions in Python also on a system without a sandbox, with all your rights.")
+    private boolean trustsPython;
+
     /** The ids of the submissions that {@code --only} means. */
     private final Set<String> chosen = new HashSet<>(); // never iterated: its order is undefined
 
@@ -146,6 +151,7 @@ final class GradeCommand extends LabCommand.Base {
         try (Sandbox sandbox = Sandbox.create();
                 Grader grader = new Grader(tests, files.starters(tests.kernel()), key, sandbox, mostSeconds, words);
                 Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
+            grader.trustPython(trustsPython);
             if (!sandbox.isolates()) {
                 err().println(words.say("no-sandbox"));
                 err().flush();
@@ -181,11 +187,11 @@ final class GradeCommand extends LabCommand.Base {
     /** Grades a submission, unless its result is known. */
     private Similarity.Program grade(
             Submission submission, int place, Grader grader, Results results, Gradebook book, Words words) {
-        List<JavaSource> files = List.of();
+        List<SourceFile> files = List.of();
         Grade grade;
         try {
             Sources sources = Sources.of(submission.files());
-            files = sources.files();
+            files = sources.all();
             Grade known = results.find(submission, files);
             if (known != null && (only == null || !isChosen(submission))) {
                 book.addKnown(place, known);
@@ -249,9 +255,7 @@ final class GradeCommand extends LabCommand.Base {
     private void listSimilar(LabFiles files, Lab tests, Similarity.Program[] programs, Words words, PrintWriter out)
             throws IOException {
         Similarity similarity = new Similarity();
-        for (JavaSource starter : files.starters(tests.kernel())) {
-            similarity.exclude(starter.text());
-        }
+        files.starters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
         similarity.addPublished();
         for (Similarity.Pair pair : similarity.atLeast(alike)) {

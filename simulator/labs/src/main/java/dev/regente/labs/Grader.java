@@ -1,5 +1,7 @@
 package dev.regente.labs;
 
+import dev.regente.sim.process.Python;
+import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -7,8 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -19,13 +23,15 @@ final class Grader implements AutoCloseable {
     private static final long PUBLIC_SEED = 1;
 
     private final Lab lab;
-    private final List<JavaSource> starters;
+    private final List<? extends SourceFile> starters;
     private final long secretSeed;
     private final Sandbox sandbox;
     private final long maxSeconds;
     private final Words words;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final BlockingQueue<CompilerProcess> compilers = new LinkedBlockingQueue<>();
+    private volatile boolean trustsPython;
+    private Python interpreter;
 
     /**
      * Creates a grader.
@@ -34,13 +40,18 @@ final class Grader implements AutoCloseable {
      * @param secret determines the seeds of the hidden tests; empty for those of the other tests
      * @param maxSeconds after which a submission that hangs is ended, and not graded
      */
-    Grader(Lab lab, List<JavaSource> starters, byte[] secret, Sandbox sandbox, long maxSeconds, Words words) {
+    Grader(Lab lab, List<? extends SourceFile> starters, byte[] secret, Sandbox sandbox, long maxSeconds, Words words) {
         this.lab = lab;
         this.starters = starters;
         this.secretSeed = seed(secret);
         this.sandbox = sandbox;
         this.maxSeconds = maxSeconds;
         this.words = words;
+    }
+
+    /** Sets whether submissions in Python run also where there is no sandbox. */
+    void trustPython(boolean trusts) {
+        trustsPython = trusts;
     }
 
     /** Returns a seed that nobody can predict without the secret. It is the same for all students. */
@@ -61,7 +72,10 @@ final class Grader implements AutoCloseable {
     /** Compiles and tests a submission. */
     Grade grade(Submission submission, Sources sources) {
         try {
-            if (sources.files().isEmpty() && !sources.others().isEmpty()) {
+            PythonProgram python = PythonProgram.in(sources, lab.kernel(), starters, words);
+            if (python != null) {
+                return test(submission, python);
+            } else if (sources.files().isEmpty() && !sources.others().isEmpty()) {
                 return Grade.ungraded(
                         submission, List.of(), words.say("not-java", String.join(", ", first(sources.others()))));
             }
@@ -88,13 +102,44 @@ final class Grader implements AutoCloseable {
     }
 
     private Grade test(Submission submission, Program program) {
-        List<Judge.Verdict> verdicts = new ArrayList<>();
         try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
-            Judge judge = new Judge(lab, process);
+            return test(submission, process, program.warnings());
+        }
+    }
+
+    /** No scan of Python code can be relied on, so it runs only in the sandbox, unless the teacher has waived that. */
+    private Grade test(Submission submission, PythonProgram program) throws Program.Unusable {
+        if (!sandbox.isolates() && !trustsPython) {
+            throw Program.Unusable.question(words.say("python-needs-sandbox"));
+        }
+        try (PythonKernels kernels = PythonKernels.sandboxed(program, interpreter(), sandbox)) {
+            Future<?> limit = timer.schedule(kernels::timeOut, maxSeconds, TimeUnit.SECONDS);
+            try {
+                kernels.load(words);
+                return test(submission, kernels, List.of());
+            } finally {
+                limit.cancel(false);
+            }
+        } catch (ScenarioException | IOException e) {
+            throw Program.Unusable.question(words.reason(e.getMessage()));
+        }
+    }
+
+    private synchronized Python interpreter() {
+        if (interpreter == null) {
+            interpreter = Python.find();
+        }
+        return interpreter;
+    }
+
+    private Grade test(Submission submission, KernelFactory kernels, List<String> warnings) {
+        List<Judge.Verdict> verdicts = new ArrayList<>();
+        try {
+            Judge judge = new Judge(lab, kernels);
             for (Lab.Test test : lab.tests()) {
                 verdicts.add(judge(judge, test));
             }
-            return new Grade(submission, List.copyOf(verdicts), null, true, program.warnings());
+            return new Grade(submission, List.copyOf(verdicts), null, true, warnings);
         } catch (ChildJvm.Unfinished e) {
             return Grade.ungraded(submission, verdicts, words.reason(e.getMessage()));
         }

@@ -96,6 +96,8 @@ final class GradescopeCommand extends LabCommand.Base {
             names.addAll(Lab.scenarioFiles(test));
         }
         names.addAll(List.of("en/" + lab.kernel() + ".java", "pt/" + lab.kernel() + ".java"));
+        String python = PythonSource.fileOf(lab.kernel());
+        names.addAll(List.of("en/" + python, "pt/" + python));
         for (String each : names) {
             Optional<String> text = files.read(each);
             if (text.isPresent()) {

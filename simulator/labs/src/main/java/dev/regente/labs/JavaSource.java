@@ -17,7 +17,8 @@ import java.util.stream.IntStream;
  * @param tokens names, numbers, texts and signs, in their order
  */
 record JavaSource(
-        String name, String text, String packageName, List<String> types, Set<String> nested, List<String> tokens) {
+        String name, String text, String packageName, List<String> types, Set<String> nested, List<String> tokens)
+        implements SourceFile {
 
     /** All tokens of one ASCII character: a file may have a million of them. */
     private static final String[] SIGNS =

@@ -23,6 +23,7 @@ import picocli.CommandLine.Spec;
         subcommands = {
             NewCommand.class,
             TestCommand.class,
+            NodeCommand.class,
             GradeCommand.class,
             CopyCommand.class,
             GradescopeCommand.class,

@@ -69,11 +69,15 @@ record LabFiles(String name, Path directory) {
                         .replaceAll(comment -> Matcher.quoteReplacement(words.reason(comment.group())));
     }
 
-    /** Returns the class that students start with, in each language. */
-    List<JavaSource> starters(String kernel) throws IOException {
+    /** Returns the class that students start with, in Java and Python, and in English and Portuguese. */
+    List<SourceFile> starters(String kernel) throws IOException {
         String name = kernel + ".java";
-        List<JavaSource> starters = new ArrayList<>(List.of(JavaSource.of(name, text("en/" + name))));
+        List<SourceFile> starters = new ArrayList<>(List.of(JavaSource.of(name, text("en/" + name))));
         read("pt/" + name).ifPresent(portuguese -> starters.add(JavaSource.of(name, portuguese)));
+        String python = PythonSource.fileOf(kernel);
+        for (String language : List.of("en/", "pt/")) {
+            read(language + python).ifPresent(text -> starters.add(PythonSource.of(python, text)));
+        }
         return starters;
     }
 }

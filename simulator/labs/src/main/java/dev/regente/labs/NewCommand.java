@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -47,6 +48,19 @@ final class NewCommand extends LabCommand.Base {
                     "Also writes a GitHub Actions workflow that tests each push, and downloads Regente's tar.gz from here.")
     private String archive;
 
+    /** The languages in which students write. */
+    enum Language {
+        java,
+        python
+    }
+
+    @Option(
+            names = "--language",
+            paramLabel = "java|python",
+            defaultValue = "java",
+            description = "The programming language (java).")
+    private Language programming;
+
     @Override
     int run(Words words, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
@@ -55,6 +69,24 @@ final class NewCommand extends LabCommand.Base {
         if (!isEmpty(project)) {
             throw new IllegalArgumentException(words.say("exists", project));
         }
+        String source = programming == Language.python
+                ? writePython(files, lab, project, words)
+                : writeJava(files, lab, project, words);
+        String algorithm =
+                programming == Language.python ? "process:" + source.replace(".py", "") : "class:" + lab.kernel();
+        copyTests(files, project.resolve("lab"), algorithm);
+        if (archive != null) {
+            List<Lab.Test> visible =
+                    lab.tests().stream().filter(test -> !test.hidden()).toList();
+            write(project.resolve(ClassroomWorkflow.FILE), ClassroomWorkflow.of(archive, visible, words.portuguese()));
+        }
+        String command = command("lab", "test", project.toString());
+        out.println(words.say("created", project, source, command));
+        return LabCommand.PASSED;
+    }
+
+    /** Writes the files of a project in Java, and returns the one in which the student writes. */
+    private static String writeJava(LabFiles files, Lab lab, Path project, Words words) throws IOException {
         String language = words.portuguese() ? "pt/" : "en/";
         write(project.resolve("src/main/java").resolve(lab.kernel() + ".java"), files.starter(lab.kernel(), words));
         write(project.resolve("README.md"), files.text(language + "README.md"));
@@ -64,15 +96,15 @@ final class NewCommand extends LabCommand.Base {
         String version = release == null ? "0-SNAPSHOT" : release;
         write(project.resolve("pom.xml"), pom(files.name(), version));
         ProjectLibrary.write(project.resolve("lib"), version);
-        copyTests(files, project.resolve("lab"));
-        if (archive != null) {
-            List<Lab.Test> visible =
-                    lab.tests().stream().filter(test -> !test.hidden()).toList();
-            write(project.resolve(ClassroomWorkflow.FILE), ClassroomWorkflow.of(archive, visible, words.portuguese()));
+        return "src/main/java/" + lab.kernel() + ".java";
+    }
+
+    private static String writePython(LabFiles files, Lab lab, Path project, Words words) throws IOException {
+        for (Map.Entry<String, String> file :
+                PythonProject.files(files, lab.kernel(), words).entrySet()) {
+            write(project.resolve(file.getKey()), file.getValue());
         }
-        String command = command("lab", "test", project.toString());
-        out.println(words.say("created", project, lab.kernel(), command));
-        return LabCommand.PASSED;
+        return PythonSource.fileOf(lab.kernel());
     }
 
     static boolean isEmpty(Path directory) throws IOException {
@@ -89,8 +121,8 @@ final class NewCommand extends LabCommand.Base {
         Files.writeString(file, text);
     }
 
-    /** Copies the tests that a student may see, and their scenarios. */
-    private static void copyTests(LabFiles files, Path to) throws IOException {
+    /** Copies the tests that a student may see, and their scenarios; that of the search gets this algorithm. */
+    private static void copyTests(LabFiles files, Path to, String algorithm) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
         ObjectNode lab = (ObjectNode) yaml.readTree(files.text("lab.yaml"));
         ArrayNode visible = yaml.createArrayNode();
@@ -108,7 +140,9 @@ final class NewCommand extends LabCommand.Base {
         }
         Optional<String> search = files.read(SEARCH);
         if (search.isPresent()) {
-            write(to.resolve(SEARCH), search.get());
+            write(
+                    to.resolve(SEARCH),
+                    search.get().replace("class:" + lab.path("kernel").asText(), algorithm));
         }
     }
 

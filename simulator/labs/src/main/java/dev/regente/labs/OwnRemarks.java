@@ -28,6 +28,7 @@ final class OwnRemarks {
                 pattern("penalty", "\\d+")));
         lines = any(List.of(
                 pattern("no-kernel", "\\S+"),
+                pattern("not-loaded", ".*"),
                 pattern("no-constructor", "\\S+"),
                 pattern("no-class", "\\S+") + " \\(.*\\)",
                 pattern("reserved", "[^:]+", "\\S+")));

@@ -141,8 +141,28 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
 
     /** Returns a factory that runs the class in this JVM. */
     KernelFactory inThisJvm() {
+        return inThisJvm(load());
+    }
+
+    /** Loads the classes anew, and runs none of their code. */
+    List<Class<?>> load() {
+        Loader loader = new Loader(classes);
+        List<Class<?>> loaded = new ArrayList<>();
         try {
-            Constructor<?> constructor = constructor(Class.forName(className, true, new Loader(classes)));
+            for (String name : classes.keySet()) {
+                loaded.add(Class.forName(name, false, loader));
+            }
+        } catch (ClassNotFoundException e) {
+            throw new IllegalStateException(e);
+        }
+        return loaded;
+    }
+
+    /** Returns a factory that runs the classes that {@link #load} has returned. */
+    KernelFactory inThisJvm(List<Class<?>> loaded) {
+        try {
+            Constructor<?> constructor =
+                    constructor(Class.forName(className, true, loaded.get(0).getClassLoader()));
             Identities identities = new Identities();
             return setting -> StudentKernel.create(constructor, setting, identities);
         } catch (ReflectiveOperationException e) {

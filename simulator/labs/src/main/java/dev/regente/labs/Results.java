@@ -43,7 +43,7 @@ final class Results {
     }
 
     /** Returns the earlier result; null if there is none for these files. */
-    Grade find(Submission submission, List<JavaSource> files) throws IOException {
+    Grade find(Submission submission, List<? extends SourceFile> files) throws IOException {
         Path file = file(submission);
         if (!Files.exists(file)) {
             return null;
@@ -72,7 +72,7 @@ final class Results {
     }
 
     /** Keeps a result, or forgets an earlier one if there is no grade. */
-    void keep(Grade grade, List<JavaSource> files) throws IOException {
+    void keep(Grade grade, List<? extends SourceFile> files) throws IOException {
         if (!grade.graded()) {
             Files.deleteIfExists(file(grade.submission()));
             return;
@@ -97,11 +97,11 @@ final class Results {
         return directory.resolve(submission.fileName() + ".json");
     }
 
-    private String digest(List<JavaSource> files) {
+    private String digest(List<? extends SourceFile> files) {
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             digest.update(circumstances.getBytes(StandardCharsets.UTF_8));
-            for (JavaSource file : files) {
+            for (SourceFile file : files) {
                 digest.update((file.name() + "\0" + file.text().length() + "\0" + file.text())
                         .getBytes(StandardCharsets.UTF_8));
             }

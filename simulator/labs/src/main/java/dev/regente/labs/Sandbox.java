@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,19 @@ final class Sandbox implements AutoCloseable {
         return all;
     }
 
+    /** Returns the command that runs this one in a sandbox with the system's programs and these paths, and without Java and Regente. */
+    List<String> command(List<String> command, List<Path> visible) {
+        int root = prefix.indexOf(directory.resolve("root").toString());
+        if (root < 0) {
+            return command(command);
+        }
+        Set<String> paths = system();
+        visible.forEach(path -> add(path, paths));
+        return Stream.of(prefix.subList(0, root + 1), paths, List.of("--"), command)
+                .flatMap(Collection::stream)
+                .toList();
+    }
+
     /** An empty directory, in which programs start that have no other. */
     Path workingDirectory() {
         return directory.resolve("empty");
@@ -97,8 +111,7 @@ final class Sandbox implements AutoCloseable {
 
     /** The system's programs, this Java, and the classes of this program. */
     private static Set<String> visible() throws IOException {
-        Set<String> paths = new LinkedHashSet<>();
-        SYSTEM.stream().filter(path -> Files.exists(Path.of(path))).forEach(paths::add);
+        Set<String> paths = system();
         Path java = Path.of(System.getProperty("java.home"));
         add(java, paths);
         try (Stream<Path> files = Files.walk(java, 4)) {
@@ -116,6 +129,12 @@ final class Sandbox implements AutoCloseable {
                 add(path.getParent(), paths);
             }
         }
+        return paths;
+    }
+
+    private static Set<String> system() {
+        Set<String> paths = new LinkedHashSet<>();
+        SYSTEM.stream().filter(path -> Files.exists(Path.of(path))).forEach(paths::add);
         return paths;
     }
 

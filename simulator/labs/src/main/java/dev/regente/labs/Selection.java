@@ -29,10 +29,10 @@ final class Selection {
 
     private final List<JavaSource> all;
     private final Map<String, List<JavaSource>> byType = new HashMap<>(); // looked up, never iterated
-    private final List<JavaSource> starters;
+    private final List<? extends SourceFile> starters;
     private final Words words;
 
-    private Selection(List<JavaSource> all, List<JavaSource> starters, Words words) {
+    private Selection(List<JavaSource> all, List<? extends SourceFile> starters, Words words) {
         this.all = all;
         this.starters = starters;
         this.words = words;
@@ -49,7 +49,7 @@ final class Selection {
      * @param starters the classes that students start with
      * @throws Program.Unusable if the class is missing, or there are several
      */
-    static List<JavaSource> of(List<JavaSource> all, String kernel, List<JavaSource> starters, Words words)
+    static List<JavaSource> of(List<JavaSource> all, String kernel, List<? extends SourceFile> starters, Words words)
             throws Program.Unusable {
         return new Selection(all, starters, words).choose(kernel);
     }
@@ -63,7 +63,7 @@ final class Selection {
             throw Program.Unusable.question(words.say("no-class-in", kernel, names(all)));
         }
         Set<JavaSource> chosen = new LinkedHashSet<>();
-        Deque<JavaSource> waiting = new ArrayDeque<>(List.of(one(kernel, found)));
+        Deque<JavaSource> waiting = new ArrayDeque<>(List.of(one(kernel, found, starters, words)));
         Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
         while (!waiting.isEmpty()) {
             JavaSource next = waiting.remove();
@@ -74,7 +74,7 @@ final class Selection {
                     if (JavaSource.isName(name) && seen.add(name)) {
                         List<JavaSource> used = near(next, declaring(name));
                         if (!used.isEmpty()) {
-                            waiting.add(one(name, used));
+                            waiting.add(one(name, used, starters, words));
                         }
                     }
                 }
@@ -96,19 +96,22 @@ final class Selection {
         return file.name().substring(0, file.name().lastIndexOf('/') + 1);
     }
 
-    private JavaSource one(String type, List<JavaSource> files) throws Program.Unusable {
-        List<JavaSource> left = unlessAll(files, this::isStarter);
+    /** Chooses among the files that declare a type. */
+    static <T extends SourceFile> T one(String type, List<T> files, List<? extends SourceFile> starters, Words words)
+            throws Program.Unusable {
+        List<T> left = unlessAll(files, file -> isStarter(file, starters));
         left = unlessAll(left, Selection::isAside);
-        JavaSource first = left.get(0);
+        T first = left.get(0);
         if (left.stream().anyMatch(file -> !file.tokens().equals(first.tokens()))) {
             throw Program.Unusable.question(words.say("many-classes", type, names(left)));
         }
         return first;
     }
 
-    private boolean isStarter(JavaSource file) {
+    private static boolean isStarter(SourceFile file, List<? extends SourceFile> starters) {
         // a student may have moved it into a package
-        return starters.stream().anyMatch(starter -> starter.tokens().equals(withoutPackage(file)));
+        List<String> tokens = file instanceof JavaSource java ? withoutPackage(java) : file.tokens();
+        return starters.stream().anyMatch(starter -> starter.tokens().equals(tokens));
     }
 
     private static List<String> withoutPackage(JavaSource file) {
@@ -119,7 +122,7 @@ final class Selection {
                 : file.tokens();
     }
 
-    private static boolean isAside(JavaSource file) {
+    private static boolean isAside(SourceFile file) {
         StringBuilder word = new StringBuilder();
         for (char c : (file.name().toLowerCase(Locale.ROOT) + "/").toCharArray()) {
             if (Character.isLetter(c)) {
@@ -134,8 +137,8 @@ final class Selection {
     }
 
     /** Removes the files that match, unless nothing would be left. */
-    private static List<JavaSource> unlessAll(List<JavaSource> files, Predicate<JavaSource> removed) {
-        List<JavaSource> left = new ArrayList<>(files);
+    private static <T> List<T> unlessAll(List<T> files, Predicate<T> removed) {
+        List<T> left = new ArrayList<>(files);
         left.removeIf(removed);
         return left.isEmpty() ? files : left;
     }
@@ -149,8 +152,8 @@ final class Selection {
         }
     }
 
-    private static String names(List<JavaSource> files) {
-        return files.stream().limit(10).map(JavaSource::name).sorted().collect(Collectors.joining(", "))
+    static String names(List<? extends SourceFile> files) {
+        return files.stream().limit(10).map(SourceFile::name).sorted().collect(Collectors.joining(", "))
                 + (files.size() > 10 ? ", ..." : "");
     }
 }

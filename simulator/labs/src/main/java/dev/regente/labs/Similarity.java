@@ -32,7 +32,7 @@ final class Similarity {
 
     /** A program to compare, as the hashes of its sequences of tokens, in their order. */
     record Program(String name, List<Integer> sequences, boolean published) {
-        static Program of(String name, List<JavaSource> sources) {
+        static Program of(String name, List<? extends SourceFile> sources) {
             return new Program(name, Similarity.sequences(sources), false);
         }
     }
@@ -41,8 +41,8 @@ final class Similarity {
     record Pair(Program first, Program second, int percent) {}
 
     /** Excludes the code that all students were given. */
-    void exclude(String source) {
-        common.addAll(sequences(List.of(JavaSource.of("", source))));
+    void exclude(SourceFile source) {
+        common.addAll(sequences(List.of(source)));
     }
 
     void add(Program program) {
@@ -91,10 +91,10 @@ final class Similarity {
         return shared;
     }
 
-    private static List<Integer> sequences(List<JavaSource> sources) {
+    private static List<Integer> sequences(List<? extends SourceFile> sources) {
         Set<Integer> sequences = new TreeSet<>();
-        for (JavaSource source : sources) {
-            List<String> words = words(source.tokens());
+        for (SourceFile source : sources) {
+            List<String> words = source instanceof PythonSource python ? python.words() : words(source.tokens());
             for (int i = 0; i + SEQUENCE_LENGTH <= words.size(); i++) {
                 sequences.add(words.subList(i, i + SEQUENCE_LENGTH).hashCode());
             }
@@ -149,14 +149,16 @@ final class Similarity {
             Path directory = home.resolve(place);
             List<Path> files;
             try (Stream<Path> all = Files.walk(directory)) {
-                files = all.filter(file -> file.toString().endsWith(".java"))
+                files = all.filter(file -> file.toString().matches(".*\\.(java|py)"))
                         .sorted()
                         .toList();
             }
             for (Path file : files) {
                 String name = home.relativize(file).toString().replace('\\', '/');
                 lines.append(name);
-                for (int sequence : sequences(List.of(JavaSource.of(name, Files.readString(file))))) {
+                String text = Files.readString(file);
+                SourceFile source = name.endsWith(".py") ? PythonSource.of(name, text) : JavaSource.of(name, text);
+                for (int sequence : sequences(List.of(source))) {
                     lines.append(' ').append(Integer.toUnsignedString(sequence, Character.MAX_RADIX));
                 }
                 lines.append('\n');

@@ -10,11 +10,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/** Collects the Java files of a submission from folders and zip files, also from zip files in zip files. */
+/** Collects the Java and Python files of a submission from folders and zip files, also from zip files in zip files. */
 final class Sources {
     private static final int MAX_FILES = 500;
     private static final int MAX_ENTRIES = 20_000;
@@ -23,9 +24,13 @@ final class Sources {
     /** For all contents of zip files: a few bytes can hold terabytes. */
     private static final long MAX_UNPACKED = 1_000_000_000;
 
+    private static final Pattern NOT_OWN_PYTHON = Pattern.compile("(^|[/_])regente\\.py$|(^|/)(site-packages|venv)/");
+
     private final List<JavaSource> files = new ArrayList<>();
+    private final List<PythonSource> python = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
     private int bytes;
+    private int pythonBytes;
     private long unpacked;
     private int entries;
 
@@ -45,6 +50,18 @@ final class Sources {
     /** The Java files. */
     List<JavaSource> files() {
         return files;
+    }
+
+    /** The Python files, without the package that comes with a lab, and without installed libraries. */
+    List<PythonSource> python() {
+        return python;
+    }
+
+    /** The Java and the Python files. */
+    List<SourceFile> all() {
+        List<SourceFile> all = new ArrayList<>(files);
+        all.addAll(python);
+        return all;
     }
 
     /** The names of the files of other kinds, which nobody reads: texts, pictures, archives that are no zip files. */
@@ -83,6 +100,9 @@ final class Sources {
             return;
         } else if (kind.endsWith(".java") || kind.endsWith(".java.txt")) {
             addSource(name, content);
+        } else if ((kind.endsWith(".py") || kind.endsWith(".py.txt"))
+                && !NOT_OWN_PYTHON.matcher(kind).find()) {
+            addPython(name, content);
         } else if (kind.endsWith(".zip") && depth < MAX_DEPTH) {
             unpack(name, content, depth);
         } else {
@@ -99,6 +119,17 @@ final class Sources {
             throw new IOException("more than " + MAX_FILES + " files are no exercise");
         }
         files.add(JavaSource.of(name, PlainText.decode(text)));
+    }
+
+    /** Files past the limits are not read, so that scripts beside a solution in Java never cost its grade. */
+    private void addPython(String name, InputStream content) throws IOException {
+        byte[] text = content.readNBytes(MAX_BYTES - pythonBytes + 1);
+        if (pythonBytes + text.length > MAX_BYTES || python.size() == MAX_FILES) {
+            others.add(name);
+        } else {
+            pythonBytes += text.length;
+            python.add(PythonSource.of(name, PlainText.decode(text)));
+        }
     }
 
     /** Whether a file is hidden, or one that macOS adds to archives. */

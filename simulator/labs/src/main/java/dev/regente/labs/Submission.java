@@ -28,7 +28,7 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
     private static final Pattern CANVAS = Pattern.compile("([^_]+)_(LATE_)?(\\d+)_(\\d+)_.+");
     /** What students hand in, of which not all can be graded. Other files, such as the grade sheet, are the teacher's. */
     private static final Pattern HANDED_IN =
-            Pattern.compile("(?i)(.+?)(\\.java)?\\.(java|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
+            Pattern.compile("(?i)(.+?)(\\.java|\\.py)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
 
     private record Owner(String id, String name, boolean late) {
         /** Returns null for a file that is no submission. */

@@ -7,7 +7,6 @@ import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -37,31 +36,24 @@ final class TestCommand extends LabCommand.Base {
 
     @Override
     int run(Words words, PrintWriter out) throws IOException, Program.Unusable {
-        if (!Files.exists(project.resolve("lab/lab.yaml"))) {
-            throw new IllegalArgumentException(words.say("no-project", project));
-        }
-        Lab lab = Lab.read(LabFiles.find(project.resolve("lab").toString()));
+        Lab lab = Project.lab(project, words);
         if (only < 0 || only > lab.tests().size()) {
             throw new IllegalArgumentException(
                     words.say("no-test", only, lab.tests().size()));
         }
-        Path sources = project.resolve("src/main/java");
-        List<JavaSource> files = Sources.of(List.of(Files.isDirectory(sources) ? sources : project))
-                .files();
-        Program program = Program.compile(Selection.of(files, lab.kernel(), List.of(), words), lab.kernel(), words);
         PrintStream standardOutput = System.out;
         PrintStream standardError = System.err;
-        Printed.captureStandardStreams();
-        try {
-            return test(lab, program, words, out);
+        try (Project student = Project.open(project, words)) {
+            Printed.captureStandardStreams();
+            return test(lab, student, words, out);
         } finally {
             System.setOut(standardOutput);
             System.setErr(standardError);
         }
     }
 
-    private int test(Lab lab, Program program, Words words, PrintWriter out) throws IOException {
-        UnsavedState unsaved = new UnsavedState(program.inThisJvm());
+    private int test(Lab lab, Project student, Words words, PrintWriter out) throws IOException {
+        UnsavedState unsaved = new UnsavedState(student.kernels());
         Judge judge = new Judge(lab, unsaved);
         if (seed != null) {
             return show(lab.tests().get(Math.max(1, only) - 1), judge, words, out);
@@ -76,7 +68,7 @@ final class TestCommand extends LabCommand.Base {
                 maxPoints += test.points();
             }
         }
-        program.warnings().forEach(out::println);
+        student.warnings().forEach(out::println);
         unsaved.warnings(words).forEach(out::println);
         out.println(words.say("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;

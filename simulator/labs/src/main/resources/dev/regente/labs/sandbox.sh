@@ -12,6 +12,7 @@ mount -t tmpfs -o mode=755,size=32m tmpfs "$root"
 mkdir "$root/proc" "$root/tmp" "$root/dev" "$root/before"
 while [ "$1" != -- ]; do
     if [ -L "$1" ]; then
+        mkdir -p "$root${1%/*}"
         ln -s "$(readlink "$1")" "$root$1"
     elif [ -d "$1" ]; then
         mkdir -p "$root$1"

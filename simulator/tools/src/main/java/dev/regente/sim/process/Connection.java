@@ -138,7 +138,7 @@ final class Connection implements AutoCloseable {
 
     private void write(String text) {
         if (ended != null) {
-            throw new KernelFailure(ended);
+            throw new KernelFailure(ended, true);
         }
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         try {
@@ -209,7 +209,7 @@ final class Connection implements AutoCloseable {
             ended = KernelFailure.brief("the program " + name + " " + what);
         }
         children.forEach(ChildProcess::close);
-        return new KernelFailure(ended);
+        return new KernelFailure(ended, true);
     }
 
     /** Returns why the process has ended; null while it runs. */

@@ -5,8 +5,20 @@ public final class KernelFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;
     private static final int MAX_TEXT = 600;
 
+    private final boolean end;
+
     KernelFailure(String text) {
+        this(text, false);
+    }
+
+    KernelFailure(String text, boolean end) {
         super(text, null, false, false);
+        this.end = end;
+    }
+
+    /** Whether the process has ended or was killed; else the program itself has reported the error. */
+    public boolean isEnd() {
+        return end;
     }
 
     /** Returns a program's text as one short line without control characters. */

@@ -38,7 +38,7 @@ final class ProgramKernel implements Kernel<JsonMessage> {
                 handle(Requests.event(event).with("kernel", number).with("now", host.now()), host);
             }
         } catch (KernelFailure e) {
-            throw new KernelFailure(e.getMessage() + "; the event was " + Requests.describe(event));
+            throw new KernelFailure(e.getMessage() + "; the event was " + Requests.describe(event), e.isEnd());
         }
     }
 

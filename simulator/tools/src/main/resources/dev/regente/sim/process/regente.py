@@ -714,7 +714,8 @@ class _Server:
     def _refuse_shared_state(self) -> None:
         name = self.program.changed()
         if name is not None:
-            raise _Broken(f"{name} has changed, and all nodes share it: make it an attribute of self in __init__")
+            advice = "make it an attribute of self in __init__"
+            raise _Broken(f"shared state: {name} has changed, and all nodes share it: {advice}")
 
     def _save(self, node: Node) -> dict[str, Any]:
         host = node._regente

@@ -1,0 +1,216 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.runtime.CallbackThread;
+import dev.regente.election.runtime.KernelHost;
+import dev.regente.election.runtime.KernelSetup;
+import dev.regente.election.runtime.NodeLoop;
+import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.storage.NodeStorage;
+import dev.regente.election.storage.StorageException;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.tcp.MeshException;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioSetting;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code lab node}: runs a student's class as a real node, on the library's transport and storage. */
+@Command(
+        name = "node",
+        description = "Runs the class of a project as a node over TCP, and prints who leads.",
+        footer = {
+            "",
+            "On one machine: regente lab node --id 1, and --id 2 and --id 3 in two more terminals.",
+            "On several: make a key with regente key FILE, and give all nodes the same --peers and --key.",
+            "In the lab log, each line that you type on the leader is a sale."
+        },
+        mixinStandardHelpOptions = true)
+final class NodeCommand extends LabCommand.Base {
+    private static final int MAX_NODES = 64;
+    private static final int MAX_SALE = 200;
+    /** Long enough for a running peer to call again. */
+    private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "DIR",
+            defaultValue = ".",
+            description = "The project (here).")
+    private Path project;
+
+    @Option(names = "--id", required = true, paramLabel = "N", description = "The number of this node.")
+    private int id;
+
+    @Option(
+            names = "--peers",
+            paramLabel = "1=HOST:PORT,...",
+            defaultValue = "1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103",
+            description = "All nodes with this one, the same text on each (three on this machine, from port 7101).")
+    private String peers;
+
+    @Option(names = "--bind", paramLabel = "HOST:PORT", description = "Where to listen (its address in --peers).")
+    private String bind;
+
+    @Option(names = "--data", paramLabel = "DIR", description = "The disk of this node (.nodes/ID in the project).")
+    private Path data;
+
+    @Option(names = "--key", paramLabel = "FILE", description = "The key that all nodes share, made by regente key.")
+    private Path key;
+
+    @Option(names = "--insecure", description = "Let traffic leave this machine without a key.")
+    private boolean insecure;
+
+    @Override
+    int run(Words words, PrintWriter out) throws IOException, InterruptedException, Program.Unusable {
+        Map<NodeId, Address> nodes = nodes(words);
+        try (Project student = Project.open(project, words)) {
+            Lab lab = student.lab();
+            NodeId self = NodeId.of(id);
+            Path disk = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
+            Setting setting = setting(lab, List.copyOf(nodes.keySet()), Files.exists(disk));
+            SocketKernel kernel = new SocketKernel(
+                    student.kernels().kernel(lab.successorOnly() ? new SuccessorCheck().restrict(setting) : setting),
+                    setting,
+                    lab.successorOnly() ? 0 : WAIT_NANOS);
+            NodeReport report = new NodeReport(self, words);
+            String cluster = "lab";
+            try (NodeStorage storage = NodeStorage.open(Optional.of(disk), cluster, self)) {
+                KernelSetup<Object> setup = new KernelSetup<>(
+                        "lab",
+                        kernel,
+                        student.codec(),
+                        Map.of(SocketKernel.STORE, storage.journal(SocketKernel.STORE, record -> false)),
+                        report,
+                        null,
+                        null);
+                MeshConfig network = network(cluster, lab, nodes, storage.identity());
+                NodeLoop loop = new NodeLoop(network, List.of(setup), null, new Owner(report), new CallbackThread());
+                try {
+                    loop.listen();
+                } catch (MeshException e) {
+                    loop.abandon();
+                    throw e;
+                }
+                report.say(
+                        lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
+                loop.start(() -> {});
+                try {
+                    if (lab.tests().stream().anyMatch(test -> !test.sales().isEmpty())) {
+                        readSales(loop.host(setup));
+                    }
+                    report.print(out);
+                } finally {
+                    loop.stop(() -> {}, 0);
+                }
+            } catch (StorageException | MeshException e) {
+                throw new IllegalArgumentException(e.getMessage(), e);
+            }
+        }
+        return LabCommand.FAILED;
+    }
+
+    /** Reads {@code --peers}. The ring runs in the order of the numbers. */
+    private Map<NodeId, Address> nodes(Words words) {
+        Map<NodeId, Address> nodes = new TreeMap<>();
+        for (String peer : peers.split(",", -1)) {
+            String[] parts = peer.strip().split("=", 2);
+            if (parts.length < 2
+                    || !parts[0].matches("[1-9][0-9]{0,8}")
+                    || nodes.put(NodeId.of(Integer.parseInt(parts[0])), Address.parse(parts[1])) != null
+                    || nodes.size() > MAX_NODES) {
+                throw new IllegalArgumentException(words.say("node-peers", peer, MAX_NODES));
+            }
+        }
+        if (id < 1 || !nodes.containsKey(NodeId.of(id))) {
+            throw new IllegalArgumentException(words.say("node-id", Integer.toString(id), peers));
+        }
+        return nodes;
+    }
+
+    /** Returns the setting of this node, with the times of the lab's first test. */
+    private Setting setting(Lab lab, List<NodeId> nodes, boolean restarted) {
+        Scenario.Cluster times = lab.tests()
+                .get(0)
+                .scenario(1)
+                .scenario(List.of(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel())))
+                .cluster();
+        NodeId self = NodeId.of(id);
+        return new Setting(
+                self,
+                nodes,
+                nodes.indexOf(self),
+                true,
+                restarted,
+                null,
+                times.timeoutNanos(),
+                times.heartbeatNanos(),
+                times.settings());
+    }
+
+    /** As for the library's election, traffic leaves this machine only with a key or {@code --insecure}. */
+    private MeshConfig network(String cluster, Lab lab, Map<NodeId, Address> nodes, long identity) {
+        Map<NodeId, Address> others = new TreeMap<>(nodes);
+        Address own = others.remove(NodeId.of(id));
+        return new MeshConfig(
+                cluster,
+                NodeId.of(id),
+                bind == null ? own : Address.parse(bind),
+                others,
+                identity,
+                new SecureRandom().nextLong(),
+                Map.of("lab", lab.kernel(), "nodes", nodes.keySet().toString()),
+                "",
+                List.of(),
+                insecure || key != null,
+                Optional.ofNullable(key).map(SharedKeyFile::new),
+                MeshConfig.Times.DEFAULT);
+    }
+
+    private static void readSales(KernelHost<Object> host) {
+        BufferedReader in = new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
+        Thread reader = new Thread(
+                () -> in.lines()
+                        .map(String::strip)
+                        .filter(line -> !line.isEmpty() && line.length() <= MAX_SALE)
+                        .forEach(line -> host.request(() -> new Sale(line))),
+                "sales");
+        reader.setDaemon(true);
+        reader.start();
+    }
+
+    private record Owner(NodeReport report) implements NodeLoop.Owner {
+        @Override
+        public void stopped(String reason, boolean hasFailed) {
+            report.stop(reason);
+        }
+
+        @Override
+        public void closeStores() {
+            // the command closes them when the node has ended
+        }
+
+        @Override
+        public void ended(boolean hasFailed) {
+            // the node is not started again
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.regente.labs;
+
+import dev.regente.sim.process.PythonImports;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A student's class in Python, with the files that it imports.
+ *
+ * @param files the texts by file name; the first has the class
+ */
+record PythonProgram(String kernel, Map<String, String> files) {
+
+    /**
+     * Chooses the files of a submission in Python, by the rules of {@link Selection}.
+     *
+     * @param starters the classes that students start with
+     * @return null if the submission is in Java, or in neither language
+     * @throws Program.Unusable if the class is missing, or there are several
+     */
+    static PythonProgram in(Sources sources, String kernel, List<? extends SourceFile> starters, Words words)
+            throws Program.Unusable {
+        List<SourceFile> found = new ArrayList<>(
+                sources.python().stream().filter(file -> file.declares(kernel)).toList());
+        if (found.isEmpty()) {
+            if (sources.files().isEmpty() && !sources.python().isEmpty()) {
+                throw Program.Unusable.question(words.say("no-class-in", kernel, Selection.names(sources.python())));
+            }
+            return null;
+        }
+        sources.files().stream().filter(file -> file.types().contains(kernel)).forEach(found::add);
+        if (!(Selection.one(kernel, found, starters, words) instanceof PythonSource main)) {
+            return null;
+        }
+        String name = main.name().substring(main.name().lastIndexOf('/') + 1);
+        // platforms rename submitted files, perhaps with the student's name
+        String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileOf(kernel);
+        return new PythonProgram(kernel, PythonImports.of(module, main.text(), file -> beside(main, file, sources)));
+    }
+
+    /** Returns the text of the file with this name in the folder of the main one, also if a platform has put a prefix on it. */
+    private static String beside(PythonSource main, String name, Sources sources) {
+        String folder = main.name().substring(0, main.name().lastIndexOf('/') + 1);
+        for (PythonSource file : sources.python()) {
+            boolean prefixed = file.name().matches("[^/]*(_assignsubmission_[a-z]+|_\\d+_\\d+)_" + name);
+            if (file.name().equals(folder + name) || (prefixed && folder.isEmpty())) {
+                return file.text();
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,62 @@
+package dev.regente.labs;
+
+import dev.regente.sim.process.Python;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The files of a student's project in Python, apart from the tests, which both languages share. */
+final class PythonProject {
+    /** The text of a comment or a docstring that has a line of its own. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)^( *(?:# |\"\"\"))(.+?)(?=(\"\"\")?$)");
+
+    private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)]\\((?!http)[^)]*\\)");
+
+    private PythonProject() {}
+
+    /** Returns the texts by file name. */
+    static Map<String, String> files(LabFiles lab, String kernel, Words words) throws IOException {
+        String file = PythonSource.fileOf(kernel);
+        String language = words.portuguese() ? "pt/" : "en/";
+        String starter = words.portuguese() ? lab.read("pt/" + file).orElse(null) : null;
+        if (starter == null) {
+            starter = COMMENT.matcher(lab.text("en/" + file))
+                    .replaceAll(comment -> Matcher.quoteReplacement(comment.group(1) + words.reason(comment.group(2))));
+        }
+        String manual = resource(words.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(file, starter);
+        files.put("README.md", inPython(lab.text(language + "README.md"), kernel));
+        files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1")); // the other pages are not in the project
+        files.put(Python.PACKAGE, Python.packageText());
+        return files;
+    }
+
+    /** Returns the page of a lab with the names of the Python package in place of those of Java. */
+    private static String inPython(String page, String kernel) throws IOException {
+        String result = page.replace("src/main/java/" + kernel + ".java", PythonSource.fileOf(kernel));
+        Iterator<String> lines = resource("python_names.txt")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .iterator();
+        while (lines.hasNext()) {
+            String java =
+                    Arrays.stream(lines.next().split(" ")).map(Pattern::quote).collect(Collectors.joining("\\s+"));
+            result = result.replaceAll(java, Matcher.quoteReplacement(lines.next()));
+        }
+        return result;
+    }
+
+    private static String resource(String name) throws IOException {
+        try (InputStream in = PythonProject.class.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

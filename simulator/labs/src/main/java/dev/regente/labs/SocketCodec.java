@@ -1,0 +1,40 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.MessageCodec;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.process.JsonMessage;
+import dev.regente.sim.process.JsonValues;
+import dev.regente.sim.process.RecordValues;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * The messages of a student's kernel on the network: the JSON of the kernel protocol in both languages, so that a
+ * record in Java and a dataclass in Python with the same names understand each other.
+ */
+record SocketCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
+    static final SocketCodec PYTHON = new SocketCodec(JsonMessage::new);
+
+    /** Returns the codec of a kernel in Java, which creates objects of these classes only. */
+    static SocketCodec java(List<Class<?>> classes) {
+        RecordValues records = new RecordValues(classes);
+        return new SocketCodec(value -> records.fromValue(value, Object.class));
+    }
+
+    @Override
+    public byte[] encode(Object message) {
+        Value value = message instanceof JsonMessage json ? json.content() : RecordValues.toValue(message);
+        return JsonValues.write(value).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object decode(byte[] bytes) throws MalformedMessage {
+        try {
+            return reader.apply(JsonValues.read(bytes));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedMessage("it is no message of this class");
+        }
+    }
+}

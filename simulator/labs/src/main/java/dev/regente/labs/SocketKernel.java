@@ -1,0 +1,170 @@
+package dev.regente.labs;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Restored;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Runs a student's kernel on a real node. In a simulation the network exists before the first event, and most labs lose
+ * no messages; so the kernel starts only when the running peers are connected. All its stores share one journal.
+ */
+final class SocketKernel implements Kernel<Object> {
+    /** The only store of the node. */
+    static final String STORE = "records";
+
+    private static final String WAIT = "$wait";
+    private static final int MAX_EARLY_EVENTS = 10_000;
+
+    /** Published when the student's kernel starts. */
+    record Begun() implements Notice {}
+
+    /** Published when a connection with a peer opens or closes. */
+    record Connected(NodeId peer, boolean up) implements Notice {}
+
+    /** Published when the student's kernel has thrown an exception. It gets no more events. */
+    record Failed(String reason) implements Notice {}
+
+    private final Kernel<Object> student;
+    private final Setting setting;
+    private final long waitNanos;
+    private final Set<NodeId> connected = new TreeSet<>();
+    private final List<Event<Object>> early = new ArrayList<>();
+    private boolean begun;
+    private boolean failed;
+
+    /**
+     * Creates the kernel of a node.
+     *
+     * @param waitNanos after this time it starts without the missing peers; 0 to wait for all
+     */
+    @SuppressWarnings("unchecked") // it gets only messages that its own codec has read
+    SocketKernel(Kernel<?> student, Setting setting, long waitNanos) {
+        this.student = (Kernel<Object>) student;
+        this.setting = setting;
+        this.waitNanos = waitNanos;
+    }
+
+    @Override
+    public void on(Event<Object> event, Host<Object> host) {
+        if (event instanceof Event.LinkUp<Object> up && connected.add(up.peer())) {
+            host.publish(new Connected(up.peer(), true));
+        } else if (event instanceof Event.LinkDown<Object> down && connected.remove(down.peer())) {
+            host.publish(new Connected(down.peer(), false));
+        }
+        if (begun) {
+            deliver(event, host);
+            return;
+        }
+        if (event instanceof Event.Started<Object> started) {
+            early.add(new Event.Started<>(byStore(started.restored()), started.identity()));
+            if (waitNanos > 0) {
+                host.startTimer(WAIT, waitNanos, waitNanos);
+            }
+        } else if (!(event instanceof Event.TimerFired) && early.size() < MAX_EARLY_EVENTS) {
+            early.add(event);
+        }
+        if (event instanceof Event.TimerFired || connected.size() == setting.size() - 1) {
+            begun = true;
+            host.stopTimer(WAIT);
+            host.publish(new Begun());
+            early.forEach(each -> deliver(each, host));
+            early.clear();
+        }
+    }
+
+    private void deliver(Event<Object> event, Host<Object> host) {
+        try {
+            if (!failed) {
+                student.on(event, new StudentHost(host));
+            }
+        } catch (StudentException e) {
+            failed = true;
+            StackTraceElement[] line = e.getStackTrace();
+            host.publish(new Failed(e + (line.length == 0 ? "" : " at " + line[0])));
+        }
+    }
+
+    private static Restored byStore(Restored journal) {
+        Map<String, List<Value>> stores = new TreeMap<>();
+        for (Value each : journal.all(STORE)) {
+            Value.Rec write = (Value.Rec) each;
+            stores.computeIfAbsent(write.name(), store -> new ArrayList<>()).add(write.get("record"));
+        }
+        return new Restored(stores, journal.copy());
+    }
+
+    @Override
+    public Value save() {
+        throw new UnsupportedOperationException("a real node is never saved");
+    }
+
+    @Override
+    public void restore(Value state) {
+        throw new UnsupportedOperationException("a real node is never restored");
+    }
+
+    /** Refuses what the simulator refuses, and writes all stores to the journal. */
+    private final class StudentHost implements Host<Object> {
+        private final Host<Object> host;
+
+        StudentHost(Host<Object> host) {
+            this.host = host;
+        }
+
+        @Override
+        public long now() {
+            return host.now();
+        }
+
+        @Override
+        public void send(NodeId to, Object message) {
+            if (!setting.nodes().contains(to)) {
+                throw new IllegalArgumentException(
+                        setting.self() + " sends " + message + " to " + to + ", which does not exist");
+            }
+            host.send(to, message);
+        }
+
+        @Override
+        public void startTimer(String timer, long atLeastNanos, long atMostNanos) {
+            host.startTimer(timer, atLeastNanos, atMostNanos);
+        }
+
+        @Override
+        public void stopTimer(String timer) {
+            host.stopTimer(timer);
+        }
+
+        @Override
+        public long persist(String store, Value record) {
+            return host.persist(STORE, Value.rec(store).with("record", record));
+        }
+
+        @Override
+        public int choose(String label, int n) {
+            return host.choose(label, n);
+        }
+
+        @Override
+        public void publish(Notice notice) {
+            host.publish(notice);
+        }
+
+        @Override
+        public void explain(Explanation explanation) {
+            host.explain(explanation);
+        }
+    }
+}
