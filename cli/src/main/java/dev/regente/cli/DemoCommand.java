@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +26,12 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(names = "--nodes", defaultValue = "3", description = "How many nodes, 3 to 9 (default: 3).")
     private int nodes;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The HTTP port of node 1; the other nodes take the next ones (default: any free ports).")
+    private Integer port;
 
     @Option(
             names = "--algorithm",
@@ -68,6 +75,9 @@ public final class DemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         between("--nodes", nodes, 3, 9);
+        if (port != null) {
+            between("--port", port, 1, 65536 - nodes);
+        }
         between("--seconds", seconds, 10, 3600);
         between("--clients", clients, 1, 64);
         between("--rate", rate, 1, 5000);
@@ -82,6 +92,7 @@ public final class DemoCommand implements Callable<Integer> {
         }
         Demo demo = new Demo(
                 new Demo.Settings(nodes, AlgorithmConverter.word(algorithm), seconds, clients, rate),
+                port == null ? OptionalInt.empty() : OptionalInt.of(port),
                 server,
                 locale,
                 spec.commandLine().getOut());

@@ -39,6 +39,7 @@ class DemoCommandIT {
     @ParameterizedTest
     @CsvSource({
         "--nodes, 2, --nodes is between 3 and 9",
+        "--port, 65534, --port is between 1 and 65533",
         "--seconds, 5, --seconds is between 10 and 3600",
         "--rate, 0, --rate is between 1 and 5000",
         "--algorithm, raft, is not an algorithm: bully or ring",

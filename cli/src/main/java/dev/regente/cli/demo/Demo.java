@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 
@@ -24,14 +25,20 @@ public final class Demo {
     public record Settings(int nodes, String algorithm, int seconds, int clients, int salesPerSecond) {}
 
     private final Settings settings;
+    private final OptionalInt firstPort;
     private final List<String> serverOptions;
     private final Locale language;
     private final PrintWriter out;
     private volatile boolean ending;
 
-    /** @param serverOptions the options of each {@code regente server} */
-    public Demo(Settings settings, List<String> serverOptions, Locale language, PrintWriter out) {
+    /**
+     * @param firstPort the HTTP port of node 1, after which the others follow; empty for any free ports
+     * @param serverOptions the options of each {@code regente server}
+     */
+    public Demo(
+            Settings settings, OptionalInt firstPort, List<String> serverOptions, Locale language, PrintWriter out) {
         this.settings = settings;
+        this.firstPort = firstPort;
         this.serverOptions = serverOptions;
         this.language = language;
         this.out = out;
@@ -69,8 +76,15 @@ public final class Demo {
 
     /** @param watched whether to start a {@link DemoServer} for the cluster page */
     private int withServers(boolean watched, Demonstration demonstration) throws IOException, InterruptedException {
+        List<Integer> ports;
+        try {
+            ports = ServerNodes.ports(settings.nodes(), firstPort);
+        } catch (IOException e) {
+            print("failed: " + e.getMessage());
+            return FAILED;
+        }
         Path directory = Files.createTempDirectory("regente-demo");
-        ServerNodes nodes = new ServerNodes(directory, settings.nodes(), serverOptions);
+        ServerNodes nodes = new ServerNodes(directory, ports, serverOptions);
         Optional<DemoServer> server = watched ? Optional.of(startServer(nodes, directory)) : Optional.empty();
         // for Ctrl-C, which may come at any point
         Thread cleanup = new Thread(() -> {

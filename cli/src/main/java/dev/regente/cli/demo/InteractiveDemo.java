@@ -46,7 +46,8 @@ final class InteractiveDemo {
         }
         SampleUsers.logInManager(nodes, watch);
         terminal.show(describeCoordinator(watch));
-        terminal.show(text("pages", nodes.address(nodes.principal())));
+        // "kill" takes the leader, and the node with the lowest rank is the last to lead
+        terminal.show(text("pages", nodes.address(nodes.ids().get(0))));
         boolean stay = true;
         while (stay) {
             terminal.show(text("menu"));
@@ -135,7 +136,7 @@ final class InteractiveDemo {
             return text("no-coordinator");
         }
         int node = coordinator.getAsInt();
-        return text(node == nodes.principal() ? "principal" : "temporary", node, nodes.address(node));
+        return text(node == nodes.principal() ? "principal" : "temporary", node);
     }
 
     private String text(String key, Object... values) {

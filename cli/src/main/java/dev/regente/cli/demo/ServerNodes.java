@@ -4,9 +4,15 @@ import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
 import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -22,11 +28,11 @@ final class ServerNodes implements Nodes {
     private final ProcessCluster processes;
     private volatile IntFunction<List<String>> options;
 
-    /** Chooses ports, but starts no node. Data and logs go to this directory. */
-    ServerNodes(Path directory, int size, List<String> options) throws IOException {
+    /** Starts no node yet. Data and logs go to this directory; the ports are those of {@link #ports}. */
+    ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
         this.directory = directory;
         this.options = id -> options;
-        List<Integer> ports = FreePorts.find(2 * size);
+        int size = ports.size() / 2;
         httpPorts = ports.subList(0, size);
         processes = new ProcessCluster(directory, size, this::command).listener(this::restartOnRequest);
         peers = String.join(
@@ -34,6 +40,24 @@ final class ServerNodes implements Nodes {
                 ids().stream()
                         .map(id -> id + "=127.0.0.1:" + ports.get(size + id - 1))
                         .toList());
+    }
+
+    /** Returns free ports: one of each node for HTTP, from {@code first} on if given, then one of each for peers. */
+    static List<Integer> ports(int size, OptionalInt first) throws IOException {
+        Set<Integer> ports = new LinkedHashSet<>();
+        for (int i = 0; first.isPresent() && i < size; i++) {
+            int port = first.getAsInt() + i;
+            try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+                ports.add(probe.getLocalPort());
+            } catch (BindException e) {
+                throw new IOException(
+                        "node " + (i + 1) + " cannot use port " + port + " (" + e.getMessage()
+                                + "): give another --port",
+                        e);
+            }
+        }
+        ports.addAll(FreePorts.find(2 * size));
+        return List.copyOf(ports).subList(0, 2 * size);
     }
 
     /** Sets the options of {@code regente server}. The function is called at each start of a node. */

@@ -4,20 +4,46 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 
 /** A demonstration whose servers cannot start. */
 class DemoIT {
     @Test
+    void givenPortIsUsedIfFreeAndNamedIfTaken() throws Exception {
+        int port;
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+            port = taken.getLocalPort();
+            StringWriter out = new StringWriter();
+            Demo.Settings settings = new Demo.Settings(3, "bully", 10, 4, 100);
+
+            int status = new Demo(settings, OptionalInt.of(port), List.of(), Locale.ENGLISH, new PrintWriter(out))
+                    .runAutomatic(null);
+
+            assertThat(status).isEqualTo(1);
+            assertThat(out.toString())
+                    .contains("node 1 cannot use port " + port, "--port")
+                    .hasLineCount(1);
+        }
+        assertThat(ServerNodes.ports(1, OptionalInt.of(port)))
+                .hasSize(2)
+                .startsWith(port)
+                .doesNotHaveDuplicates();
+    }
+
+    @Test
     void failedServerIsReportedWithItsLastOutputAndLogIsKept() throws Exception {
         StringWriter out = new StringWriter();
         Demo demo = new Demo(
                 new Demo.Settings(3, "bully", 10, 4, 100),
+                OptionalInt.empty(),
                 List.of("--safety", "classic"),
                 Locale.ENGLISH,
                 new PrintWriter(out));

@@ -49,6 +49,19 @@ class InteractiveDemoIT {
     }
 
     @Test
+    void addressOfPagesOutlivesFirstKill() throws Exception {
+        ScriptedTerminal terminal = new ScriptedTerminal("kill", "0");
+        try (FakeCluster cluster = new FakeCluster(false)) {
+            new InteractiveDemo(cluster, terminal, new Texts(Locale.ENGLISH)).run();
+
+            assertThat(cluster.ids())
+                    .filteredOn(id -> terminal.shown.indexOf(cluster.address(id) + "/") >= 0)
+                    .singleElement()
+                    .matches(cluster::runs);
+        }
+    }
+
+    @Test
     void killsAndReturnsAreReported() throws Exception {
         String shown = runDemo(Locale.ENGLISH, "kill", "what?", "4", "5", "5", "status", "0");
 

@@ -1,11 +1,17 @@
 package dev.regente.cli.sales;
 
 import dev.regente.page.Browser;
+import java.time.LocalDate;
 
 /** The manager's page in Portuguese, as tests use it, with the totals of the sample data. */
 record ManagerPage(Browser browser) {
+    /** Logs in, and shows the sales of all dates. */
     void logIn(String address) {
-        browser.open(address + "/");
+        logInAt(address + "/?period=all");
+    }
+
+    void logInAt(String url) {
+        browser.open(url);
         browser.awaitText("#login h1", "Entrar");
         browser.type("#cpf", "567.890.123-45");
         browser.type("#password", "demo");
@@ -21,6 +27,14 @@ record ManagerPage(Browser browser) {
         browser.awaitText("#chains", "ATAKADAO", "680,00", "LOJAS MARTINS", "550,00", "MAX ATACADO", "440,00");
         browser.awaitText(
                 "#stores", "Leste", "530,00", "Sul", "340,00", "Martins 2", "Martins 1", "210,00", "150,00", "100,00");
+    }
+
+    void typePeriod(LocalDate from, LocalDate to) {
+        // a day is typed in the order in which the browser shows it, which depends on its language
+        browser.script(
+                "document.getElementById('from').value = arguments[0]; document.getElementById('to').value = arguments[1]",
+                from.toString(),
+                to.toString());
     }
 
     void choose(String chain) {

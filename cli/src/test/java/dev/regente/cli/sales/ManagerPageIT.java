@@ -37,8 +37,8 @@ class ManagerPageIT extends PagesFixture {
 
     @Test
     @Order(1)
-    void loginAndPeriodWorkWithKeyboardAlone() {
-        browser.open(cluster.address(3) + "/");
+    void loginAndPeriodWorkWithKeyboardAlone() throws Exception {
+        browser.open(cluster.address(3) + "/?period=all");
         browser.awaitText("#login h1", "Entrar");
         assertThat(browser.focused()).isEqualTo("cpf");
         browser.press(LUCAS, Keys.TAB, "wrong", Keys.ENTER);
@@ -47,19 +47,17 @@ class ManagerPageIT extends PagesFixture {
         browser.press("demo", Keys.ENTER);
         page.awaitSampleTotals();
         browser.tabTo("from");
-        // A day is typed in the order in which the browser shows it, which depends on its language.
-        browser.script(
-                "document.getElementById('from').value='2023-01-20';document.getElementById('to').value='2023-02-10'");
+        page.typePeriod(cluster.sampleDate(2), cluster.sampleDate(3));
         browser.press(Keys.ENTER);
         browser.awaitText("#total", "280,00");
         browser.awaitText("#count", "2");
-        browser.awaitText("#spans", "30 jan", "180", "8 fev", "100");
+        browser.awaitText("#spans", cluster.sampleDate(2).getDayOfMonth() + " ", "180");
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
     @Test
     @Order(1)
-    void figuresOfOtherChainsAreMarked() {
+    void figuresOfOtherChainsAreMarked() throws Exception {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();
         page.choose("max-atacado");
@@ -67,7 +65,8 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#best-store", "Max Atacado Sul", "340,00");
         assertThat(browser.text("#stores")).doesNotContain("Atakadão");
         assertThat(browser.text("#best-seller-title")).isEqualTo("Melhor vendedor (todas as redes)");
-        browser.click("#last-month");
+        page.typePeriod(cluster.sampleDate(4), cluster.sampleDate(4));
+        browser.click("#period button");
         browser.awaitText("#count", "0");
         browser.awaitText("#best-store", "nenhuma venda");
         browser.click("#all");
@@ -77,15 +76,17 @@ class ManagerPageIT extends PagesFixture {
 
     @Test
     @Order(1)
-    void periodAppliesToAllFiguresAndIncompleteDateIsRejected() {
+    void periodAppliesToAllFiguresAndIncompleteDateIsRejected() throws Exception {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();
-        browser.script(
-                "document.getElementById('from').value='2023-01-20';document.getElementById('to').value='2023-03-15'");
+        page.typePeriod(cluster.sampleDate(1).plusDays(1), cluster.sampleDate(5));
         browser.click("#period button");
         browser.awaitText("#total", "770,00");
-        browser.awaitText("#spans", "180", "440", "150");
-        assertThat(browser.text("#spans")).as("whole months").doesNotContain("480", "310");
+        assertThat(
+                        browser.number(
+                                "[...document.querySelectorAll('#spans .value')].reduce((sum, bar) => sum + +bar.textContent, 0)"))
+                .as("the bars are of the period, not of whole months")
+                .isEqualTo(770);
         browser.click("#all");
         page.awaitSampleTotals();
         browser.focus("#from");
@@ -268,7 +269,7 @@ class ManagerPageIT extends PagesFixture {
         page.logIn(cluster.address(3));
         browser.awaitText("#sellers", "Ana");
         page.choose("max-atacado");
-        browser.await("location.search === '?chain=max-atacado'");
+        browser.await("location.search === '?period=all&chain=max-atacado'");
         browser.open(cluster.address(3) + "/cluster");
         browser.back();
         browser.await("document.getElementById('chain')?.value === 'max-atacado'");

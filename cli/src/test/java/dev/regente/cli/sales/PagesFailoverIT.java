@@ -113,6 +113,21 @@ class PagesFailoverIT extends PagesFixture {
         assertThat(browser.accessibilityViolations()).isEmpty();
     }
 
+    @Test
+    void sellersPageLoadsWhileItsNodeIsDown() throws Exception {
+        SellerPage shop = new SellerPage(browser);
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        browser.await("!!navigator.serviceWorker.controller && !!localStorage.getItem('regente.nodes')");
+        cluster.processes().kill(1);
+
+        browser.open(cluster.address(1) + "/sell");
+
+        browser.await(SellerPage.OPEN);
+        browser.awaitText("#own-total", "lançamento");
+        cluster.restartAll();
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
     /** {@code -Dregente.long=true} lets them type 300 sales, in a minute without servers at the end. */
     @Test
     @Order(Integer.MAX_VALUE) // other tests know the totals of the sample data
@@ -145,6 +160,9 @@ class PagesFailoverIT extends PagesFixture {
         cluster.restartAll();
         cluster.processes().ids().forEach(cluster.processes()::kill);
         for (String seller : sellers) {
+            browser.await("!!navigator.serviceWorker.controller");
+            browser.open(cluster.address(1) + "/sell");
+            browser.await(SellerPage.OPEN);
             shop.sell("1,00", "sem servidor");
             typed.add(seller + " sem servidor");
             browser.switchTab();

@@ -2,6 +2,7 @@ package dev.regente.cli.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.bench.sales.SalesCluster;
 import dev.regente.cli.Main;
 import dev.regente.kit.ProcessCluster;
@@ -10,11 +11,13 @@ import dev.regente.sales.client.model.NodeList;
 import dev.regente.sales.client.model.NodeStatus;
 import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
+import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.model.Trust;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -100,6 +103,19 @@ public final class RealCluster implements AutoCloseable {
             client.login("56789012345", "demo");
             return true;
         });
+    }
+
+    /** The date of the sample sale with this number, from 1 to 9. The last one is of the day of the first start. */
+    LocalDate sampleDate(int number) throws Exception {
+        SalesClient manager = client();
+        manager.login("56789012345", "demo");
+        for (JsonNode sale : manager.sales(new SalesQuery(null, null, null, null, null, null, 500, null))
+                .path("sales")) {
+            if (sale.path("id").asText().equals("demo-" + number)) {
+                return LocalDate.parse(sale.path("date").asText());
+            }
+        }
+        throw new AssertionError("no sample sale " + number);
     }
 
     /** A client that knows all nodes. */

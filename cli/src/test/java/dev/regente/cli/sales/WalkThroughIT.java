@@ -16,6 +16,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
@@ -100,7 +101,7 @@ class WalkThroughIT {
 
     @Test
     @Order(1)
-    void managerSeesExpectedTotals() {
+    void managerSeesExpectedTotals() throws Exception {
         String shown = runMenu(new ScriptedTerminal(
                 LUCAS,
                 "demo",
@@ -113,15 +114,15 @@ class WalkThroughIT {
                 "n",
                 "4",
                 "2",
-                "01012023",
-                "31122023",
+                cluster.sampleDate(1).format(DateTimeFormatter.ofPattern("ddMMyyyy")),
+                cluster.sampleDate(9).format(DateTimeFormatter.ofPattern("ddMMyyyy")),
                 "n",
                 "5",
                 "1",
                 "n",
                 "6",
-                "20/01/2023",
-                "10/02/2023",
+                cluster.sampleDate(2).format(DateTimeFormatter.ofPattern("dd/MM/yyyy")),
+                cluster.sampleDate(3).format(DateTimeFormatter.ofPattern("dd/MM/yyyy")),
                 "s"));
 
         assertThat(shown)

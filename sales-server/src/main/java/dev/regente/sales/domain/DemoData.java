@@ -1,6 +1,7 @@
 package dev.regente.sales.domain;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,6 +18,8 @@ public final class DemoData {
     private static final Cpf ANA = new Cpf("45678901234");
     private static final Cpf LUCAS = new Cpf("56789012345");
 
+    private static final List<Integer> DAYS_AGO = List.of(75, 62, 40, 20, 9, 5, 3, 1, 0);
+
     /** How to log in to the sample data, for the operator. */
     public static final String LOGINS = "log in as the seller Ana with the CPF " + ANA.digits()
             + ", or as the manager Lucas with " + LUCAS.digits() + "; the password is " + PASSWORD;
@@ -30,7 +33,22 @@ public final class DemoData {
     }
 
     /**
-     * The command that loads the sample data.
+     * The command that loads the sample data, with the last sale on this day and the others in the 75 days before.
+     *
+     * @param passwordHash the hash of {@link #PASSWORD}, for all users
+     */
+    public static Command.Seed seed(String passwordHash, LocalDate today) {
+        Command.Seed fixed = seed(passwordHash);
+        List<Sale> sales = new ArrayList<>();
+        for (Sale sale : fixed.sales()) {
+            LocalDate date = today.minusDays(DAYS_AGO.get(sales.size()));
+            sales.add(new Sale(sale.id(), sale.seller(), sale.store(), sale.amount(), date, true));
+        }
+        return new Command.Seed(fixed.users(), fixed.chains(), fixed.stores(), sales);
+    }
+
+    /**
+     * The command that loads the sample data with fixed dates, for runs that must be repeatable.
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */

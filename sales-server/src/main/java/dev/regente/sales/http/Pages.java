@@ -113,7 +113,9 @@ final class Pages {
         exchange.header("Cache-Control", "no-cache").header("ETag", page.tag());
         exchange.header("Content-Security-Policy", contentSecurityPolicy())
                 .header("Referrer-Policy", "no-referrer")
-                .header("X-Frame-Options", "DENY");
+                .header("X-Frame-Options", "DENY")
+                // lets the worker in /web/ serve the sellers' page without a network
+                .header("Service-Worker-Allowed", "/sell");
         if (page.tag().equals(exchange.header("If-None-Match"))) {
             exchange.answer(304, "", new byte[0]);
         } else {

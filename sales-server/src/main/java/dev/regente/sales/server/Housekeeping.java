@@ -14,6 +14,8 @@ import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.NodeLog;
 import dev.regente.sales.log.Threads;
 import java.io.IOException;
+import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -37,6 +39,7 @@ final class Housekeeping implements AutoCloseable {
     private final Semaphore wakeUps = new Semaphore(0);
     private final Thread thread;
     private final boolean sampleLogins;
+    private final ZoneId zone;
     private boolean demoData;
     private boolean sharedAddress;
     private String lastWarning = "";
@@ -46,6 +49,7 @@ final class Housekeeping implements AutoCloseable {
      * Starts the thread.
      *
      * @param sampleLogins see {@link dev.regente.sales.http.AccountRules}
+     * @param zone the time zone in which the sample data is dated
      * @param eachSecond another task, run about once a second
      */
     Housekeeping(
@@ -54,6 +58,7 @@ final class Housekeeping implements AutoCloseable {
             FirstManagerFile firstManager,
             boolean sampleLogins,
             boolean demoData,
+            ZoneId zone,
             Runnable eachSecond) {
         this.sampleLogins = sampleLogins;
         this.eachSecond = eachSecond;
@@ -61,6 +66,7 @@ final class Housekeeping implements AutoCloseable {
         this.log = log;
         this.firstManager = firstManager;
         this.demoData = demoData;
+        this.zone = zone;
         this.thread = Threads.daemon("housekeeping", this::run);
         thread.start();
     }
@@ -181,7 +187,8 @@ final class Housekeeping implements AutoCloseable {
             demoData = false;
         } else if (log.serving()) {
             String hash = Passwords.hashNow(Passwords.DEFAULT_COST, DemoData.PASSWORD);
-            LOG.info("sample data: {}; {}", submit(CommandCodec.encode(DemoData.seed(hash))), DemoData.LOGINS);
+            Command.Seed seed = DemoData.seed(hash, LocalDate.now(zone));
+            LOG.info("sample data: {}; {}", submit(CommandCodec.encode(seed)), DemoData.LOGINS);
         }
     }
 

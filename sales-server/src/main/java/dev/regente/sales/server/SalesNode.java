@@ -211,6 +211,7 @@ public final class SalesNode implements AutoCloseable {
                 new FirstManagerFile(settings.data),
                 settings.accountRules().sampleLogins(),
                 settings.demoData,
+                settings.zone,
                 () -> {
                     whyMute = election.whyMute();
                     publishState();

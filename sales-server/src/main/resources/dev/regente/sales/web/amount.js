@@ -32,6 +32,12 @@ export function readAmount(text) {
   return certain && !digits.startsWith('0') ? value(whole, '0') : null;
 }
 
+/** Whether a text is a code and no amount: it has leading zeros, or more digits than any amount. */
+export const isCode = (text) => /^(0\d|\d{9,}$)/.test(digitsOf(text) ?? '');
+
+/** Whether a text may be a product's code as well as an amount: four digits or more, and nothing else. */
+export const mayBeCode = (text) => /^\d{4,}$/.test(text.normalize('NFKC').trim());
+
 /** Returns the amounts that an unclear text may mean; none if it is no amount at all. */
 export function possibleAmounts(text) {
   const parts = digitsOf(text)?.split(/\D+/).filter(Boolean) ?? [];

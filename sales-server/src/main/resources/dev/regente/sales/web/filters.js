@@ -2,9 +2,16 @@
 
 import { byId, make, show } from './dom.js';
 import { chains, stores } from './names.js';
-import { say } from './words.js';
+import { today } from './shop-clock.js';
+import { day, say } from './words.js';
+
+const DEFAULT_PERIOD = 'this-month';
 
 const asked = new URLSearchParams(location.search);
+// The name of the chosen period, which moves with the calendar; null if the reader has typed dates.
+let named = null;
+// The dates that the page last filled in for it.
+let filled = ['', ''];
 
 /** Shows the chains, and the stores of the chosen one. */
 export function fillChoices() {
@@ -30,7 +37,22 @@ export function query(parameters) {
   return text ? '?' + text : '';
 }
 
-export const rememberFilters = () => history.replaceState(null, '', location.pathname + query({ ...period(), chain: byId('chain').value, store: byId('store').value }));
+export function rememberFilters() {
+  const { from, to } = period();
+  const name = named ?? (from || to ? null : 'all');
+  const days = name ? { period: name === DEFAULT_PERIOD ? '' : name } : { from, to };
+  history.replaceState(null, '', location.pathname + query({ ...days, chain: byId('chain').value, store: byId('store').value }));
+}
+
+/** Returns the chosen period with its name, if it has one: {from, to, name}. */
+export const namedPeriod = () => ({ ...period(), name: named });
+
+/** Returns a result of `namedPeriod` in words. */
+export function periodName({ from, to, name }) {
+  if (!from && !to) return say('period.ever');
+  const days = from === to ? day(from) : !to ? say('period.since', day(from)) : !from ? say('period.until', day(to)) : say('period.between', day(from), day(to));
+  return name ? `${say('period.' + name)}: ${days}` : days;
+}
 
 /** Returns the error of the period; null if it is valid. */
 export function periodError() {
@@ -40,10 +62,10 @@ export function periodError() {
   return from && to && to < from ? say('period.wrong') : null;
 }
 
-/** Returns a day of the local calendar, this number of months from now; day 0 is the last day of the month before. */
+/** Returns a day of the shop's calendar, this number of months from now; day 0 is the last day of the month before. */
 function calendar(months, date) {
-  const now = new Date();
-  return new Date(Date.UTC(now.getFullYear(), now.getMonth() + months, date ?? now.getDate())).toISOString().slice(0, 10);
+  const now = new Date(today());
+  return new Date(Date.UTC(now.getUTCFullYear(), now.getUTCMonth() + months, date ?? now.getUTCDate())).toISOString().slice(0, 10);
 }
 
 const PERIODS = {
@@ -53,9 +75,21 @@ const PERIODS = {
   all: () => ['', ''],
 };
 
+function fillPeriod(name) {
+  named = name;
+  [byId('from').value, byId('to').value] = filled = PERIODS[name]();
+}
+
+/** Moves a named period to the present date, unless the reader has typed other dates. */
+export function followCalendar() {
+  if (String(Object.values(period())) !== String(filled)) named = null;
+  if (named && String(PERIODS[named]()) !== String(filled)) fillPeriod(named);
+}
+
 /** Prepares the filters. changed: called when others are chosen. */
 export function startFilters(changed) {
-  for (const id of ['from', 'to']) byId(id).value = asked.get(id) ?? '';
+  if (asked.has('from') || asked.has('to')) for (const id of ['from', 'to']) byId(id).value = asked.get(id) ?? '';
+  else fillPeriod(Object.hasOwn(PERIODS, asked.get('period')) ? asked.get('period') : DEFAULT_PERIOD);
   byId('period').addEventListener('submit', (event) => {
     event.preventDefault();
     changed();
@@ -65,9 +99,9 @@ export function startFilters(changed) {
     changed();
   });
   byId('store').addEventListener('change', changed);
-  for (const [id, days] of Object.entries(PERIODS)) {
+  for (const id of Object.keys(PERIODS)) {
     byId(id).addEventListener('click', () => {
-      [byId('from').value, byId('to').value] = days();
+      fillPeriod(id);
       if (id === 'all') {
         byId('chain').value = byId('store').value = '';
         fillChoices();

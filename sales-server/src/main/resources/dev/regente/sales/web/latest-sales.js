@@ -6,6 +6,7 @@ import { place, period, query } from './filters.js';
 import { get, session } from './login.js';
 import { hasKnownNames, loadNames, sellerName, storeName } from './names.js';
 import { ask } from './nodes.js';
+import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
 import { day, money, say } from './words.js';
 
@@ -42,7 +43,7 @@ export async function showMore(isOutdated) {
 }
 
 /** Returns what distinguishes a sale from others of the same store, seller and value. */
-const details = (sale) => [Number(sale.amount) < 0 ? say('sales.return') : '', sale.product, sale.note].filter(Boolean).join(' · ');
+const details = (sale) => [Number(sale.amount) < 0 ? say('sales.return') : '', sale.product, sale.note, paymentName(sale.payment)].filter(Boolean).join(' · ');
 
 /** Creates a button that shows the sale and asks for a reason before it voids the sale. */
 function voidButton(sale) {

@@ -45,8 +45,10 @@ const sections = () => [...document.querySelectorAll('details[data-module]')];
 async function openSection({ target: section }) {
   const place = section.lastElementChild;
   if (!section.open || place.hasChildNodes()) return;
-  const module = await import(section.dataset.module);
-  if (present && !place.hasChildNodes()) module.open(place);
+  const module = await import(section.dataset.module).catch(() => null);
+  if (!present || place.hasChildNodes()) return;
+  if (module) module.open(place);
+  else place.append(make('p', { class: 'error' }, say('section.offline')));
 }
 
 function endSession(why) {

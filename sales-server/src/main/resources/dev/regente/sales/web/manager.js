@@ -3,13 +3,15 @@
 import './manager-words.js';
 import { paintAccounts, startAccounts } from './accounts.js';
 import { byId, make } from './dom.js';
-import { fillChoices, period, periodError, place, query, rememberFilters, startFilters } from './filters.js';
+import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, query, rememberFilters, startFilters } from './filters.js';
 import { start } from './frame.js';
 import { loadSales, paintSales, showFirstPage, showMore, startSales } from './latest-sales.js';
 import { begin, failed, session } from './login.js';
 import { hasKnownNames, loadNames, stores } from './names.js';
 import { ask } from './nodes.js';
+import { loadPayments, paintPayments } from './payment-totals.js';
 import { loadReports, paintReports } from './reports.js';
+import { checkTime } from './shop-clock.js';
 import { say, onLanguage, currentLanguage } from './words.js';
 
 const RELOAD_MILLIS = 700;
@@ -21,6 +23,7 @@ let isLoading = false;
 let reloadNeeded = false;
 // The filters of the figures on the page.
 let shown = null;
+let shownPeriod = null;
 
 const report = (error) => failed(error, (text) => {
   byId('work-error').textContent = text;
@@ -35,13 +38,15 @@ async function loadNamesAgain() {
 
 async function load() {
   const mine = ++generation;
-  if (stores.length === 0) await loadNamesAgain();
+  await Promise.all([checkTime(), stores.length === 0 ? loadNamesAgain() : null]);
+  followCalendar();
   const asked = JSON.stringify([period(), place()]);
   // figures of another period or store must not stand below the new choice
   if (asked !== shown) {
     byId('work').classList.add('outdated');
     byId('busy').textContent = say('busy');
   }
+  const days = namedPeriod();
   const [reports, page] = await Promise.all([loadReports(), loadSales()]);
   if (mine !== generation) return;
   if (!hasKnownNames(page.sales)) {
@@ -53,6 +58,9 @@ async function load() {
   byId('work').classList.remove('outdated');
   for (const id of ['work-error', 'busy']) byId(id).textContent = '';
   rememberFilters();
+  shownPeriod = days;
+  byId('period-name').textContent = periodName(days);
+  loadPayments(days);
   paintReports(reports);
   paintSales(page);
 }
@@ -137,6 +145,8 @@ onLanguage(() => {
   if (!session()) return;
   fillChoices();
   paintAccounts();
+  if (shownPeriod) byId('period-name').textContent = periodName(shownPeriod);
   paintReports();
+  paintPayments();
   paintSales();
 });

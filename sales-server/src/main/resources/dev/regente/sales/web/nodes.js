@@ -96,15 +96,15 @@ export async function ask(path, { method = 'GET', token = null, body = null, tex
   if (body) headers['Content-Type'] = isFile ? body.type || 'application/octet-stream' : 'application/json';
   const options = { method, headers, body: body && !isFile ? JSON.stringify(body) : body };
   const url = path + (path.includes('?') ? '&' : '?') + 'forward=true';
-  const end = Date.now() + Math.max(DEADLINE_MILLIS, millis);
+  const end = performance.now() + Math.max(DEADLINE_MILLIS, millis);
   let last = new Refusal(0, { reason: 'no-node' });
-  while (Date.now() < end) {
+  while (performance.now() < end) {
     const base = current;
     try {
       const answer = await attempt(base, url, options, millis);
       if (answer.status < 300) return text ? answer.parts : parsed(...answer.parts);
       last = new Refusal(answer.status, parsed(...answer.parts));
-      if (last.reason === 'too-many-requests' && Date.now() + answer.wait * 1000 < end) {
+      if (last.reason === 'too-many-requests' && performance.now() + answer.wait * 1000 < end) {
         await pause(Math.max(PAUSE_MILLIS, answer.wait * 1000));
         continue;
       }

@@ -5,6 +5,7 @@
 
 import { ask, Refusal } from './nodes.js';
 import { newSaleId } from './sale-id.js';
+import { checkTime, dayOfReading, now } from './shop-clock.js';
 import { device } from './storage.js';
 
 const PREFIX = 'regente.sale.';
@@ -16,7 +17,7 @@ const keyOf = (item) => PREFIX + item.cpf + '.' + item.sale.id;
 const all = () => device.keys().filter((key) => key.startsWith(PREFIX)).map(device.get).filter((item) => item?.sale?.id)
   .sort((one, other) => one.at - other.at);
 
-/** Returns the unrecorded sales of a person, the oldest first: {cpf, name, at, sale, refused: {reason, message}}. */
+/** Returns the unrecorded sales of a person, the oldest first: {cpf, name, at, sale, reading, refused: {reason, message}}. */
 export const waiting = (cpf) => all().filter((item) => item.cpf === cpf);
 
 /** Returns the number of unrecorded sales of each other person who used this device: [[name, number]...]. */
@@ -29,21 +30,34 @@ export function waitingOfOthers(cpf) {
 /** Whether unrecorded sales would be lost with this page, because the browser does not keep them. */
 export const isFragile = () => device.isLosing(PREFIX);
 
-/** Keeps a sale until it is recorded, and returns it with its id. */
-export function keep({ cpf, name }, sale) {
-  const item = { cpf, name, at: Date.now(), sale: { id: newSaleId(), ...sale } };
+/** Keeps a sale until it is recorded, and returns it with its id. With a reading of the clocks, its date is provisional. */
+export function keep({ cpf, name }, sale, reading) {
+  const item = { cpf, name, at: now(), sale: { id: newSaleId(now()), ...sale }, reading };
   device.set(keyOf(item), item);
   return item;
 }
 
 export const discard = (item) => device.remove(keyOf(item));
 
+/** Settles a provisional date before the first attempt, as all attempts must be equal. Returns null if the sale waits no more. */
+async function dated(item) {
+  if (!item.reading) return item;
+  await checkTime();
+  // another tab may have settled or sent it meanwhile
+  const kept = device.get(keyOf(item));
+  if (!kept?.reading) return kept;
+  const settled = { ...kept, sale: { ...kept.sale, date: dayOfReading(kept.reading) }, reading: null };
+  device.set(keyOf(item), settled);
+  return settled;
+}
+
 /** Marks a sale as refused for good, unless it was undone or discarded meanwhile. */
 function refuse(item, { reason, message }) {
-  if (!device.get(keyOf(item))) return;
+  const kept = device.get(keyOf(item));
+  if (!kept) return;
   const undone = waiting(item.cpf).filter((other) => other.sale.original === item.sale.id);
   if (undone.length > 0) [item, ...undone].forEach(discard);
-  else device.set(keyOf(item), { ...item, refused: { reason, message } });
+  else device.set(keyOf(item), { ...kept, refused: { reason, message } });
 }
 
 /**
@@ -63,7 +77,9 @@ export function startSending(session, { recorded, changed, ended }) {
       // the return of a sale that is not recorded yet has to wait for it
       if (waiting(session.cpf).some((other) => other.sale.id === item.sale.original)) continue;
       try {
-        const sale = await ask('/api/sales', { method: 'POST', body: item.sale, token: session.token });
+        const ready = await dated(item);
+        if (!ready) continue;
+        const sale = await ask('/api/sales', { method: 'POST', body: ready.sale, token: session.token });
         discard(item);
         recorded(item, sale);
       } catch (error) {

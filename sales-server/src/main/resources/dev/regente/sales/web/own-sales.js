@@ -4,8 +4,9 @@ import { readAmount } from './amount.js';
 import { openDialog } from './dialog.js';
 import { byId, make, show } from './dom.js';
 import { failed, get, session } from './login.js';
+import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
-import { today } from './shop-clock.js';
+import { readingInDoubt, today } from './shop-clock.js';
 import { storeName } from './stores.js';
 import { day, money, say } from './words.js';
 
@@ -26,7 +27,7 @@ const cents = (amount) => Math.round(Number(amount) * 100);
 /** Returns the cents of a sale that can still come back. */
 const left = (sale) => sales.filter((one) => one.original === sale.id && !one.voided).reduce((sum, one) => sum + cents(one.amount), cents(sale.amount));
 
-const texts = (sale) => [sale.product, sale.note, storeName(sale.store), typedAt(sale)].filter(Boolean);
+const texts = (sale) => [sale.product, sale.note, storeName(sale.store), paymentName(sale.payment), typedAt(sale)].filter(Boolean);
 
 function askForReturn(sale) {
   openDialog({
@@ -45,7 +46,8 @@ function askForReturn(sale) {
     },
     send(values) {
       const amount = readAmount(values['return-amount']);
-      record({ returned: true, original: sale.id, store: sale.store, date: today(), amount, note: values['return-note'] });
+      const { id, store, payment } = sale;
+      record({ returned: true, original: id, store, payment, date: today(), amount, note: values['return-note'] }, readingInDoubt());
     },
     done: () => byId('amount').focus(),
   });
@@ -109,6 +111,11 @@ function changeDay() {
 
 /** Whether the list shows a day that was today when it was opened. */
 const isYesterday = () => byId('day').value === shownToday && shownToday !== today();
+
+/** Moves the list on to the new day, unless the seller has chosen another one. */
+export function followToday() {
+  if (isYesterday()) openOwnSales();
+}
 
 /** Adds a sale that was just recorded, if it belongs to the chosen day. */
 export function addOwnSale(sale) {

@@ -80,6 +80,7 @@ function paintRankings() {
   const all = data.part === 'network' ? '' : ` (${say('chain.all').toLowerCase()})`;
   byId('best-seller-title').textContent = say('figure.seller') + all;
   byId('sellers-title').textContent = say('rank.sellers') + all;
+  byId('payments-title').textContent = say('rank.payments') + all;
   paintBest(byId('best-seller'), data.bestSellers.ranking);
   paintBest(byId('best-store'), ranked);
   ranking(byId('chains'), data.bestChains.ranking, say('rank.chains'));

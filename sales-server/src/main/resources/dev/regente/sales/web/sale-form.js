@@ -1,8 +1,9 @@
 // The form for a new sale. What is typed survives a reload and a new login of the same person.
 
-import { possibleAmounts, readAmount } from './amount.js';
+import { isCode, mayBeCode, possibleAmounts, readAmount } from './amount.js';
 import { byId, make, retype, show } from './dom.js';
-import { today } from './shop-clock.js';
+import { METHODS, paymentName } from './payments.js';
+import { isDayInDoubt, readingInDoubt, today } from './shop-clock.js';
 import { device, tab } from './storage.js';
 import { allStores } from './stores.js';
 import { money, say } from './words.js';
@@ -10,7 +11,7 @@ import { money, say } from './words.js';
 const STORE = 'regente.store';
 const DRAFT = 'regente.draft';
 const USUAL = 'regente.usual';
-const TEXTS = ['amount', 'product', 'note'];
+const TEXTS = ['amount', 'product', 'note', 'payment'];
 const DOUBLE_CLICK_MILLIS = 1000;
 const BELOW_ZERO = /^\s*[-−–]/;
 // The amounts that were recorded last on this device, and how many are needed to know what is usual.
@@ -18,19 +19,29 @@ const MAX_KNOWN = 25;
 const MIN_KNOWN = 3;
 // An amount this many times the usual one is asked about.
 const FAR_ABOVE = 20;
+// While no amount is usual yet, one from this size on is asked about.
+const HIGH = 10000;
 
 let seller = null;
 // The date that the form showed by itself: unless the seller changes it, it moves on at midnight.
 let shownToday = '';
-let soldAt = 0;
-// The text of an amount that the seller has confirmed: a return, or a value far above the usual ones.
+let soldAt = -Infinity;
+// The text of an amount that the seller has confirmed: a return, or an implausible amount.
 let confirmed = null;
 
 const usualAmounts = () => device.get(USUAL) ?? [];
 
-function isFarAboveUsual(amount) {
+/** Returns the question about an implausible amount; null for a plausible one. */
+function doubtAbout(written, amount) {
+  if (mayBeCode(written)) return say('sell.may-be-code', written.trim());
   const known = usualAmounts().sort((one, other) => one - other);
-  return known.length >= MIN_KNOWN && Number(amount) > FAR_ABOVE * known[known.length >> 1];
+  if (known.length < MIN_KNOWN) return Number(amount) >= HIGH ? say('sell.high', money(amount)) : null;
+  return Number(amount) > FAR_ABOVE * known[known.length >> 1] ? say('sell.far-above', money(amount)) : null;
+}
+
+function markReturn(returned) {
+  byId('returned').checked = returned;
+  byId('record').textContent = say(returned ? 'sell.record-return' : 'sell.record');
 }
 
 function moveToToday() {
@@ -40,12 +51,13 @@ function moveToToday() {
 }
 
 function saveDraft() {
-  tab.set(DRAFT, { seller, ...Object.fromEntries(TEXTS.map((id) => [id, byId(id).value])) });
+  tab.set(DRAFT, { seller, returned: byId('returned').checked, ...Object.fromEntries(TEXTS.map((id) => [id, byId(id).value])) });
 }
 
 /** Shows what is wrong with a field. answers: the possible answers to a question, as [text, amount to write]. */
 function showError(id, text, answers = []) {
   byId('question').hidden = text === '';
+  byId('amount').setAttribute('aria-invalid', String(id === 'amount' && text !== ''));
   byId('sale-error').textContent = text;
   show(byId('possible'), ...answers.map(([label, amount]) => make('button', { type: 'button', onclick: () => choose(amount) }, label)));
   if (id) retype(byId(id));
@@ -60,24 +72,28 @@ function choose(amount) {
 function readSale() {
   moveToToday();
   const written = byId('amount').value;
-  const returned = BELOW_ZERO.test(written);
-  const amount = readAmount(written.replace(BELOW_ZERO, ''));
+  const unsigned = written.replace(BELOW_ZERO, '');
+  const marked = byId('returned').checked;
+  const returned = marked || unsigned !== written;
+  const amount = readAmount(unsigned);
+  const doubt = amount && confirmed !== written ? doubtAbout(unsigned, amount) : null;
+  const answer = (one) => (returned ? say('last.return', money(one)) : money(one));
   const date = byId('date');
   // the second click of a double click finds the form empty, which is no error
-  if (written.trim() === '') showError('amount', Date.now() - soldAt < DOUBLE_CLICK_MILLIS ? '' : say('sell.no-amount'));
+  if (written.trim() === '') showError('amount', performance.now() - soldAt < DOUBLE_CLICK_MILLIS ? '' : say('sell.no-amount'));
+  else if (isCode(unsigned)) showError('amount', say('sell.code', written));
   else if (!amount) {
-    const possible = returned ? [] : possibleAmounts(written).map((one) => [money(one), one]);
+    const possible = unsigned === written ? possibleAmounts(written).map((one) => [answer(one), one]) : [];
     showError('amount', say(possible.length > 0 ? 'sell.unclear' : 'sell.bad-amount', written), possible);
-  } else if (returned && confirmed !== written) {
-    showError('amount', say('sell.is-return'), [[say('last.return', money(amount)), written]]);
-  } else if (confirmed !== written && isFarAboveUsual(amount)) {
-    showError('amount', say('sell.far-above', money(amount)), [[money(amount), written]]);
-  } else if (byId('store').value === '') showError('store', say('sell.no-store'));
+  } else if (returned && !marked && confirmed !== written) showError('amount', say('sell.is-return'), [[answer(amount), written]]);
+  else if (doubt) showError('amount', doubt, [[answer(amount), written]]);
+  else if (byId('store').value === '') showError('store', say('sell.no-store'));
   else if (date.validity.badInput || date.value === '') showError('date', say('problem.bad-date'));
-  else if (date.value > today()) showError('date', say('problem.future-date'));
+  else if (date.value > today() && !isDayInDoubt()) showError('date', say('problem.future-date'));
   else {
     showError(null, '');
-    return { amount, returned, store: byId('store').value, date: date.value, product: byId('product').value, note: byId('note').value };
+    const [store, product, note, payment] = ['store', 'product', 'note', 'payment'].map((id) => byId(id).value);
+    return { amount, returned, store, date: date.value, product, note, payment };
   }
   return null;
 }
@@ -85,18 +101,22 @@ function readSale() {
 /** Shows the stores and the date as the servers have told them meanwhile. */
 export function refreshForm() {
   moveToToday();
-  paintStores();
+  paintChoices();
 }
 
 /** Shows a sale that was refused, to be corrected. */
 export function correct(sale) {
   for (const id of [...TEXTS, 'store', 'date']) byId(id).value = sale[id] ?? '';
-  if (sale.returned) byId('amount').value = '-' + sale.amount;
+  markReturn(sale.returned === true);
   saveDraft();
   retype(byId('amount'));
 }
 
-export function paintStores() {
+export function paintChoices() {
+  const payment = byId('payment').value;
+  show(byId('payment'), make('option', { value: '' }, say('payment.none')), ...METHODS.map((one) => make('option', { value: one }, paymentName(one))));
+  byId('payment').value = payment;
+  markReturn(byId('returned').checked);
   const stores = allStores();
   const chosen = byId('store').value || device.get(STORE);
   show(byId('store'), make('option', { value: '' }, say('sell.choose')), ...stores.map((one) => make('option', { value: one.id }, one.name)));
@@ -108,29 +128,37 @@ export function paintStores() {
 export function openForm(cpf) {
   const draft = tab.get(DRAFT);
   seller = cpf;
-  for (const id of TEXTS) byId(id).value = draft?.seller === cpf ? draft[id] : '';
+  paintChoices();
+  for (const id of TEXTS) byId(id).value = draft?.seller === cpf ? draft[id] ?? '' : '';
+  markReturn(draft?.seller === cpf && draft.returned === true);
   byId('date').value = shownToday = today();
   showError(null, '');
-  paintStores();
   retype(byId('amount'));
 }
 
-/** Prepares the form. record: gets each sale that is typed. */
+/** Prepares the form. record: gets each sale that is typed, and a reading of the clocks if its date is provisional. */
 export function startForm(record) {
   byId('sale').addEventListener('input', saveDraft);
   byId('store').addEventListener('change', () => device.set(STORE, byId('store').value));
+  byId('returned').addEventListener('change', () => {
+    markReturn(byId('returned').checked);
+    // an open question was about the other kind of entry
+    showError('amount', '');
+  });
   document.addEventListener('visibilitychange', moveToToday);
   byId('sale').addEventListener('submit', (event) => {
     event.preventDefault();
     const sale = readSale();
     if (!sale) return;
-    soldAt = Date.now();
+    const reading = sale.date === shownToday ? readingInDoubt() : null;
+    soldAt = performance.now();
     confirmed = null;
     device.set(USUAL, [...usualAmounts(), Number(sale.amount)].slice(-MAX_KNOWN));
     for (const id of TEXTS) byId(id).value = '';
-    byId('date').value = today();
+    markReturn(false);
+    byId('date').value = shownToday = today();
     saveDraft();
     byId('amount').focus();
-    record(sale);
+    record(sale, reading);
   });
 }

@@ -4,9 +4,9 @@ import { dayAndHour, hour } from './words.js';
 
 const TIMED = /^([0-9a-f]{8})-([0-9a-f]{4})-7[0-9a-f]{3}-[89ab]/;
 
-/** Returns a new id. crypto.randomUUID is missing on pages without HTTPS. */
-export function newSaleId() {
-  const time = Date.now().toString(16).padStart(12, '0');
+/** Returns a new id for a sale at this time. crypto.randomUUID is missing on pages without HTTPS. */
+export function newSaleId(millis) {
+  const time = millis.toString(16).padStart(12, '0');
   const random = [...crypto.getRandomValues(new Uint8Array(9))].map((byte) => byte.toString(16).padStart(2, '0')).join('');
   return `${time.slice(0, 8)}-${time.slice(8)}-7${random.slice(0, 3)}-8${random.slice(3, 6)}-${random.slice(6)}`;
 }

@@ -4,17 +4,20 @@ import './sell-words.js';
 import { byId, make, show } from './dom.js';
 import { start } from './frame.js';
 import { begin, failed, get, session } from './login.js';
+import { learnNodes } from './nodes.js';
 import { discard, isFragile, keep, startSending, waiting, waitingOfOthers } from './outbox.js';
-import { addOwnSale, openOwnSales, paintOwnSales, startOwnSales } from './own-sales.js';
-import { correct, openForm, paintStores, refreshForm, startForm } from './sale-form.js';
-import { learnTime } from './shop-clock.js';
+import { addOwnSale, followToday, openOwnSales, paintOwnSales, startOwnSales } from './own-sales.js';
+import { correct, openForm, paintChoices, refreshForm, startForm } from './sale-form.js';
+import { checkTime, isDayInDoubt, onTime } from './shop-clock.js';
+import { device } from './storage.js';
 import { learnStores, storeName } from './stores.js';
-import { day, money, problem, say, onLanguage } from './words.js';
+import { day, hasText, money, problem, say, onLanguage } from './words.js';
 
 const UNDO_MILLIS = 15000;
+const NODES = 'regente.nodes';
 
 let sending = null;
-// The sale that was typed last: {item, recorded}.
+// The sale that was typed last: {item, recorded}, the latter as the server has it.
 let last = null;
 // The refusal of the last attempt, while no server records sales.
 let trouble = null;
@@ -31,7 +34,9 @@ function lastState() {
   const kept = waiting(last.item.cpf).find((one) => one.sale.id === last.item.sale.id);
   if (kept?.refused) return ['refused', say('last.refused', amount, problem(kept.refused))];
   if (!trouble) return ['', say('last.sending', amount)];
-  return ['', say('last.waits', amount, trouble.status === 0 ? say('last.no-server') : problem(trouble))];
+  // the server's own sentence would speak of nodes
+  const why = hasText('problem.' + trouble.reason) ? problem(trouble) : say('problem.no-coordinator');
+  return ['waits', say('last.waits', amount, why)];
 }
 
 /** Shows the sales that are not recorded. The last one is only listed when that takes longer. */
@@ -40,12 +45,13 @@ function paintWaiting() {
   const others = waitingOfOthers(cpf).map(([name, number]) => say(number === 1 ? 'others.one' : 'others.many', name, number));
   byId('others').hidden = others.length === 0;
   byId('others').textContent = others.length > 0 ? [...others, say('others.closed')].join(' ') : '';
-  byId('fragile').textContent = isFragile() ? say('waiting.fragile') : '';
+  const needsServer = trouble?.status === 0 && !navigator.serviceWorker?.controller;
+  byId('fragile').textContent = isFragile() ? say('waiting.fragile') : needsServer ? say('waiting.stay') : '';
   const listed = waiting(cpf).filter((item) => item.refused || trouble || item.sale.id !== last?.item.sale.id);
   byId('waiting').hidden = listed.length === 0;
   show(byId('waiting-sales'), ...listed.map((item) => {
     const { sale, refused } = item;
-    const about = [sale.product, sale.note, storeName(sale.store), day(sale.date)].filter(Boolean).join(' · ');
+    const about = [sale.product, sale.note, storeName(sale.store), item.reading && isDayInDoubt() ? '' : day(sale.date)].filter(Boolean).join(' · ');
     return make('li', {}, make('strong', {}, amountOf(sale)), make('span', { class: 'about' }, make('bdi', {}, about),
       refused ? make('span', { class: 'error' }, ' ' + say('waiting.refused', problem(refused))) : make('small', {}, say('waiting.waits'))),
     refused && make('span', { class: 'buttons' },
@@ -54,12 +60,17 @@ function paintWaiting() {
   }));
 }
 
+function paintClock() {
+  byId('clock').textContent = isDayInDoubt() ? say('clock.doubt') : '';
+}
+
 function paint() {
   const [state, text] = lastState();
   byId('last').className = state;
   if (byId('last').textContent !== text) byId('last').textContent = text;
   byId('undo').hidden = !last || last.item.sale.returned || undoTimer === null || state === 'refused';
   paintWaiting();
+  paintClock();
 }
 
 function remove(item, next) {
@@ -70,8 +81,8 @@ function remove(item, next) {
 }
 
 /** Keeps a sale or a return on this device, and sends it. */
-function record(sale) {
-  last = { item: keep(session(), sale), recorded: false };
+function record(sale, reading) {
+  last = { item: keep(session(), sale, reading), recorded: null };
   clearTimeout(undoTimer);
   undoTimer = setTimeout(() => {
     undoTimer = null;
@@ -83,8 +94,9 @@ function record(sale) {
 
 /** Takes the last sale back, with a return of all of it: the sale itself may be recorded already. */
 function undo() {
-  const { id, store, amount, date } = last.item.sale;
-  record({ returned: true, original: id, store, amount, date, note: say('undo.note') });
+  const { id, store, amount, payment } = last.item.sale;
+  const { date } = last.recorded ?? last.item.sale;
+  record({ returned: true, original: id, store, amount, payment, date, note: say('undo.note') }, last.recorded ? null : last.item.reading);
   byId('amount').focus();
 }
 
@@ -92,9 +104,8 @@ async function load() {
   if (isLoading) return;
   isLoading = true;
   try {
-    const [{ now }, { stores }] = await Promise.all([get('/api/session'), get('/api/stores')]);
+    const [{ stores }] = await Promise.all([get('/api/stores'), checkTime()]);
     if (!session()) return;
-    learnTime(now);
     learnStores(stores);
     isLoaded = true;
     refreshForm();
@@ -107,12 +118,18 @@ async function load() {
   }
 }
 
+function watchClock() {
+  if (!session() || document.hidden) return;
+  paintClock();
+  checkTime().catch((error) => failed(error, () => {}));
+}
+
 function enter() {
   openForm(session().cpf);
   sending = startSending(session(), {
     recorded(item, sale) {
       trouble = null;
-      if (last?.item.sale.id === item.sale.id) last.recorded = true;
+      if (last?.item.sale.id === item.sale.id) last.recorded = sale;
       // the answer may come after another person has logged in
       if (item.cpf === session()?.cpf) addOwnSale(sale);
       paint();
@@ -134,6 +151,9 @@ function leave() {
   paint();
 }
 
+// with these two, the page loads and finds another server while its own is down
+learnNodes({ nodes: device.get(NODES) });
+navigator.serviceWorker?.register('/web/offline.js', { scope: '/sell' }).catch(() => {});
 start();
 startForm(record);
 startOwnSales(record);
@@ -144,10 +164,19 @@ begin({
   leave,
   onEvent(name, event) {
     if (name !== 'cluster' || !event.leader) return;
+    device.set(NODES, event.nodes.map(({ http }) => ({ http })));
     if (trouble) sending.wake();
-    if (!isLoaded) load();
+    if (isLoaded) watchClock();
+    else load();
   },
 });
+onTime(() => {
+  if (!session()) return;
+  refreshForm();
+  followToday();
+  paint();
+});
+document.addEventListener('visibilitychange', watchClock);
 // another tab has typed, recorded or discarded a sale
 addEventListener('storage', paint);
 addEventListener('online', () => sending?.wake());
@@ -155,7 +184,7 @@ addEventListener('beforeunload', (event) => {
   if (isFragile()) event.preventDefault();
 });
 onLanguage(() => {
-  paintStores();
+  paintChoices();
   if (session()) paintOwnSales();
   paint();
 });

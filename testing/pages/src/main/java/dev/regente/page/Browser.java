@@ -97,10 +97,37 @@ public final class Browser {
 
     /** Sets the touch screen of a phone. The window itself cannot be made that narrow. */
     public void phone() {
+        emulate(390, 844, true);
+    }
+
+    /** Sets what a phone's open keyboard and the browser's bars leave of its screen. */
+    public void phoneWithKeyboard() {
+        emulate(390, 380, true);
+    }
+
+    /** Gives the page exactly this size on a desktop; {@link #screen} includes the browser's bars. */
+    public void viewport(int width, int height) {
+        emulate(width, height, false);
+    }
+
+    private void emulate(int width, int height, boolean phone) {
         driver.executeCdpCommand(
                 "Emulation.setDeviceMetricsOverride",
-                Map.of("width", 390, "height", 844, "deviceScaleFactor", 2, "mobile", true));
-        driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", true));
+                Map.of("width", width, "height", height, "deviceScaleFactor", phone ? 2 : 1, "mobile", phone));
+        driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", phone));
+    }
+
+    /** Runs statements in each page that this tab opens from now on, before the page's own scripts. */
+    public void beforeEachPage(String script) {
+        driver.executeCdpCommand("Page.addScriptToEvaluateOnNewDocument", Map.of("source", script));
+    }
+
+    /** Whether the first match is displayed and lies wholly in the window. */
+    public boolean inWindow(String css) {
+        return (Boolean) script(
+                "const box = arguments[0].getBoundingClientRect(); return box.height > 0 && box.top >= 0 && box.left >= 0"
+                        + " && box.bottom <= innerHeight + 1 && box.right <= innerWidth + 1",
+                find(css));
     }
 
     /** Shows pages as they are printed, or as on a screen again. */
