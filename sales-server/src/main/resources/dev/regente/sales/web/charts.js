@@ -8,7 +8,7 @@ const NARROWEST = 320;
 // The width of a label, in pixels.
 const LABEL = 58;
 // Room beside the first and the last bar, whose labels are wider than they are.
-const SIDE = 18;
+const SIDE = 28;
 const HEIGHT = 240;
 const BOTTOM = 28;
 const TOP = 24;
