@@ -85,6 +85,9 @@ class ExamplesTraceIT {
         browser.press("a"); // order by time, which shows how long there was no leader
         browser.ask("regente.zoomTo(" + (events.size() - 1 - from) + ", " + from + ")");
         browser.picture("example-" + name);
+        browser.press("l");
+        browser.await("document.documentElement.lang === 'pt-BR'");
+        browser.picture("example-" + name + ".pt-BR");
         assertThat(browser.consoleErrors()).isEmpty();
     }
 

@@ -12,6 +12,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The host of one kernel in one process. Rejects the same misuse as a real host. */
 final class PartHost<M> implements Host<M> {
@@ -134,6 +136,19 @@ final class PartHost<M> implements Host<M> {
         Pending.Timeout item = started.spare == null ? new Pending.Timeout(node, this, started) : started.spare;
         started.spare = null;
         started.enqueue(item, simulation);
+    }
+
+    /** The running timers by name, each with the moment of virtual time at which it is due. */
+    SortedMap<String, Long> runningTimers() {
+        SortedMap<String, Long> running = new TreeMap<>();
+        if (timers != null) {
+            for (Timer timer : timers.values()) {
+                if (timer.running) {
+                    running.put(timer.name, timer.due);
+                }
+            }
+        }
+        return running;
     }
 
     /** Forgets the timers of a process that has ended. */

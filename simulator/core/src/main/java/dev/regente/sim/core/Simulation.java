@@ -5,6 +5,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -487,6 +488,11 @@ public final class Simulation implements World {
     @Override
     public boolean connected(NodeId one, NodeId other) {
         return engine.links.connected(engine.nodes.existing(one), engine.nodes.existing(other));
+    }
+
+    /** The running timers of a part by name, each with the moment of virtual time at which it is due. */
+    public SortedMap<String, Long> timers(NodeId id, String part) {
+        return engine.nodes.existing(id).part(part).runningTimers();
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class LiveRun {
         final ScenarioRun.Begun begun = runs.begin(choices.get(), !brief);
         final Simulation simulation = begun.simulation();
         final StringBuilder lines = new StringBuilder();
-        final RunTrace trace = new RunTrace(null, line -> lines.append(line).append('\n'), scenario);
+        final RunTrace trace = new RunTrace(null, line -> lines.append(line).append('\n'), scenario).withTimers();
         /** The moves so far. */
         final List<Move> moves = new ArrayList<>();
 

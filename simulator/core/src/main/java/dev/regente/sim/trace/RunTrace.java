@@ -32,6 +32,7 @@ public final class RunTrace implements Checker {
 
     private static final long NO_END = Long.MAX_VALUE / 2;
     private static final int CUT_NODES = 32;
+    private static final int TIMER_NODES = 12;
 
     private final Consumer<String> out;
     private final Consumer<String> brief;
@@ -40,6 +41,7 @@ public final class RunTrace implements Checker {
     private final Map<NodeId, Long> leases = new TreeMap<>(); // ends of the leaders' leases, on their own clocks
     private String version;
     private boolean states = true;
+    private boolean timers;
     private boolean headWritten;
     private long events;
     private int violations;
@@ -61,6 +63,12 @@ public final class RunTrace implements Checker {
     /** Leaves out the states of the kernels, which need most of the time and space. */
     public RunTrace withoutStates() {
         states = false;
+        return this;
+    }
+
+    /** Adds the running timers of a kernel whenever they change, if the cluster is small enough to draw them. */
+    public RunTrace withTimers() {
+        timers = scenario.cluster().ids().size() <= TIMER_NODES;
         return this;
     }
 
@@ -185,6 +193,12 @@ public final class RunTrace implements Checker {
         if (states && o.part() != null && o.event() != null && o.failure() == null) {
             fields.state(
                     event, node, o.part(), began, world.kernel(node, o.part()).save());
+        }
+        boolean retimed = o.retimed() || o.kind() == Occurrence.Kind.TIMER;
+        if (timers && retimed && o.part() != null && world instanceof Simulation simulation) {
+            JsonLine running = new JsonLine();
+            simulation.timers(node, o.part()).forEach(running::with);
+            event.with("timers", running);
         }
         if (o.kind() == Occurrence.Kind.NETWORK && world.nodes().size() <= CUT_NODES) {
             cuts(event, world);

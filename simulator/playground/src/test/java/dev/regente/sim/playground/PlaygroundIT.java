@@ -27,82 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The playground as its visitors use it: the file from disk, and the same page on a server. */
-@Tag("browser")
-class PlaygroundIT {
-    @TempDir
-    static Path folder;
-
-    private Browser browser;
-
-    @BeforeEach
-    void visit() {
-        browser = Browser.newVisitor("en");
-        browser.screen(1440, 900);
-    }
-
-    /** The file that {@code sim playground} writes, made once. */
-    private static String page() {
-        Path file = folder.resolve("playground.html");
-        if (!Files.exists(file)) {
-            assertThat(SimCommand.commandLine().execute("playground", "--out", file.toString()))
-                    .isZero();
-        }
-        return file.toUri().toString();
-    }
-
-    private void open(String url) {
-        browser.open(url);
-        browser.await("!!window.playground && (playground.ready || !!playground.failed)");
-        assertThat(browser.ask("playground.failed || null")).isNull();
-    }
-
-    /** Sets an option at the top of the page. */
-    private void setOption(String name, String value) {
-        browser.script(
-                "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('change', {bubbles: true}))",
-                browser.find("#setup [name=" + name + "]"),
-                value);
-    }
-
-    /** Pauses the picture, so that nothing moves before it is clicked. */
-    private void pause() {
-        browser.ask("playground.page.play(false)");
-    }
-
-    /** Clicks a button of the open panel, and waits until the run has changed. */
-    private void choose(String text) {
-        assertThat(browser.ask("(button => !button ? document.getElementById('choices').innerText : !button.click())("
-                        + "[...document.querySelectorAll('#choices button')].find(each => each.textContent === '" + text
-                        + "'))"))
-                .isEqualTo(true);
-        browser.await("!playground.page.changing");
-    }
-
-    /** Returns the nodes that this element covers. */
-    private String nodesBehind(String css) {
-        return (String) browser.ask("(box => [...document.querySelectorAll('#stage [data-node]')].filter(node => {"
-                + " const each = node.getBoundingClientRect(); return Math.min(each.right, box.right) > Math.max(each.left, box.left)"
-                + " && Math.min(each.bottom, box.bottom) > Math.max(each.top, box.top); }).map(node => node.dataset.node).join())"
-                + "(document.querySelector('" + css + "').getBoundingClientRect())");
-    }
-
-    /** Waits until the story of the whole run contains this text. */
-    private void awaitWholeStory(String text) {
-        browser.await("(playground.page.seek(playground.page.run.film.end),"
-                + " document.getElementById('story').innerText.includes('" + text + "'))");
-    }
-
-    private void playUntil(String expression) {
-        playUntil(expression, 4);
-    }
-
-    private void playUntil(String expression, int speed) {
-        browser.ask("playground.page.speed = " + speed);
-        browser.ask("playground.page.play(true)");
-        browser.await(expression);
-        pause();
-    }
-
+class PlaygroundIT extends PlaygroundFixture {
     @Test
     void runIsChangedSavedAndOpenedAgain() throws IOException {
         open(page());
@@ -290,20 +215,11 @@ class PlaygroundIT {
         assertThat(browser.consoleErrors()).isEmpty();
     }
 
-    /** Opens a challenge, and waits until it shows its task. */
-    private void challenge(String name, String task) {
-        browser.click("[data-do='scenarios']");
-        browser.click("[data-name='" + name + "']");
-        browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
-        browser.awaitText("#tries", task);
-    }
-
-    /** Acts on the cluster, and returns what the page says at the end of the run. */
+    /** Acts on the cluster, and returns what the page answers before anything is played. */
     private String resultOf(String action) {
         browser.ask("playground.page.actions." + action);
         browser.await("!playground.page.changing && playground.page.run.course.over");
-        browser.ask("playground.page.seek(playground.page.run.film.end)");
-        browser.await("playground.time === playground.page.run.film.end");
+        browser.ask("playground.page.show()");
         return browser.text("#tries");
     }
 
@@ -311,21 +227,22 @@ class PlaygroundIT {
     void challengesAreCheckedByTheSimulator() {
         open(page());
         challenge("two-leaders", "Make two nodes lead at once");
-        assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])")).startsWith("Not yet");
+        assertThat(browser.text("#tries")).contains("press Play");
+        assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])")).startsWith("Not yet: it never happens that two nodes lead at once. Press Play");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
                 .startsWith("Done in one move");
         String solution = (String) browser.ask("playground.text()");
 
         challenge("three-wins", "Let node 3 win");
-        assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])")).startsWith("Not yet (always not crashed(4))");
+        assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])")).startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("cut([[4, 1], [4, 2], [4, 3], [5, 1], [5, 2], [5, 3]])"))
                 .as("one line")
                 .startsWith("Done in one move");
 
         challenge("one-cut", "Stop the whole cluster");
-        assertThat(resultOf("cut([[3, 4]])")).startsWith("Not yet");
+        assertThat(resultOf("cut([[3, 4]])")).startsWith("Not yet: at 14 s a node still leads.");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("cut([[3, 4], [3, 5]])")).startsWith("Done in one move");
 

@@ -28,6 +28,7 @@ public final class ViewerPage implements AutoCloseable {
             "story-words.js",
             "stage.js",
             "film.js",
+            "countdowns.js",
             "timeline.js",
             "layout.js",
             "marks.js",

@@ -1,4 +1,4 @@
-# B12: only the link 2-3 is cut; node 1 hears both
+# Only the link 2-3 is cut; node 1 hears both
 name: a cut between two of three makes the third flip
 seed: 1
 until: 30s

@@ -1,4 +1,4 @@
-# R7: each arc skips what it cannot reach
+# Each arc skips what it cannot reach
 # For the other levels: --set cluster.algorithm=ring --set cluster.safety=leased.
 name: a cut ring closes into two
 seed: 1

@@ -1,4 +1,4 @@
-# R3: the stop rule is "the first in the list is me"
+# The stop rule is "the first in the list is me"
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: a dead starter lets its list circle for ever
 seed: 1

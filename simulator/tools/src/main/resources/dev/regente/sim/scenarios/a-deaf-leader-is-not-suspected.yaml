@@ -1,4 +1,4 @@
-# B10: all links into 5 are dead, its heartbeats arrive, it hears no request
+# All links into 5 are dead, its heartbeats arrive, it hears no request
 name: a deaf leader is not suspected
 seed: 1
 until: 30s

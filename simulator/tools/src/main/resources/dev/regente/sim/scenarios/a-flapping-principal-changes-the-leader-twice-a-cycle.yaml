@@ -1,4 +1,4 @@
-# B9: up 4 s, down 1 s, for half a minute
+# Up 4 s, down 1 s, for half a minute
 name: a flapping principal changes the leader twice a cycle
 seed: 1
 until: 50s

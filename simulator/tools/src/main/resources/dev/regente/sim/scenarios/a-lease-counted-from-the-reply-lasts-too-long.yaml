@@ -1,4 +1,4 @@
-# Q5: without the send stamp leases overlap by up to the delay of a reply
+# Without the send stamp leases overlap by up to the delay of a reply
 name: a lease counted from the reply lasts too long
 seed: 1
 until: 20s

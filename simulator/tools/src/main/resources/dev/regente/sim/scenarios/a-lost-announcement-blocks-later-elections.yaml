@@ -1,4 +1,4 @@
-# R5: 2 misses ELECTED, stays a participant, and swallows the next token
+# 2 misses ELECTED, stays a participant, and swallows the next token
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: a lost announcement blocks later elections
 seed: 1

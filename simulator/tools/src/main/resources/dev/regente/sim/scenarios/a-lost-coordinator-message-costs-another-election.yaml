@@ -1,4 +1,4 @@
-# B3: COORDINATOR to node 2 is lost, and 2 elects again: (n-2)^2 + n-2 messages more
+# COORDINATOR to node 2 is lost, and 2 elects again: (n-2)^2 + n-2 messages more
 # For the other levels: --set cluster.heartbeat=100ms --set cluster.safety=tokens (or leased).
 name: a lost coordinator message costs another election
 seed: 1

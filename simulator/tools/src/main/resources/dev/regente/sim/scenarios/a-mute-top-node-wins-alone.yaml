@@ -1,4 +1,4 @@
-# B11: nothing that 5 says arrives; 4 is elected, and 5 goes on
+# Nothing that 5 says arrives; 4 is elected, and 5 goes on
 name: a mute top node wins alone
 seed: 1
 until: 30s

@@ -1,4 +1,4 @@
-# R8: 4 cannot send to 5, skips it, and is announced beside it
+# 4 cannot send to 5, skips it, and is announced beside it
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: a one way cut hides the best from the list
 seed: 1

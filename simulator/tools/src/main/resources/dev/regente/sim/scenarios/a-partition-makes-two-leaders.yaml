@@ -1,4 +1,4 @@
-# B1: split brain, until the partition heals
+# Split brain, until the partition heals
 name: a partition makes two leaders
 seed: 1
 until: 20s

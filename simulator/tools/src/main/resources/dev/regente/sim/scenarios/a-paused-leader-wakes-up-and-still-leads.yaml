@@ -1,4 +1,4 @@
-# B2: the leader stands still for longer than detection takes
+# The leader stands still for longer than detection takes
 name: a paused leader wakes up and still leads
 seed: 1
 until: 20s

@@ -1,4 +1,4 @@
-# Q2: no pre-vote, so that the term of a node that was cut off counts (raft-like; not bully)
+# No pre-vote, so that the term of a node that was cut off counts (raft-like; not bully)
 # For the other levels: --set cluster.algorithm=bully --set cluster.safety=leased --set cluster.heartbeat=30ms.
 name: a rejoining node deposes a healthy leader
 seed: 1

@@ -1,4 +1,4 @@
-# B8: an empty disk with the same id announces itself while 4 does
+# An empty disk with the same id announces itself while 4 does
 name: a replacement takes the id of the dead leader
 seed: 1
 until: 20s

@@ -1,4 +1,4 @@
-# Q3: the leader's clock runs half as fast as it may, and two leases overlap
+# The leader's clock runs half as fast as it may, and two leases overlap
 name: a slow clock stretches a lease
 seed: 1
 until: 20s

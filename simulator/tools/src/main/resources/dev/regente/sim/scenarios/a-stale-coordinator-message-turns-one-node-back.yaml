@@ -1,4 +1,4 @@
-# B4: two senders, so that order on each link does not help
+# Two senders, so that order on each link does not help
 # For the other levels: --set cluster.heartbeat=100ms --set cluster.safety=tokens (or leased).
 name: a stale coordinator message turns one node back
 seed: 1

@@ -1,4 +1,4 @@
-# Q4: only fencing stops it; see it with --set workload.fencing=false
+# Only fencing stops it; see it with --set workload.fencing=false
 name: a stall after the lease check writes too late
 seed: 1
 until: 20s

@@ -1,4 +1,4 @@
-# B13: all detect together: exactly (n-1)^2 + n-2 messages
+# All detect together: exactly (n-1)^2 + n-2 messages
 # For the other levels: --set cluster.heartbeat=100ms --set cluster.safety=tokens (or leased).
 name: a storm of detections costs n squared messages
 seed: 1

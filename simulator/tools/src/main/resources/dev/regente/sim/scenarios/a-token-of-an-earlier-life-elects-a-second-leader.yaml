@@ -1,4 +1,4 @@
-# R6: 3 crashes, 2 is elected, 3 returns and meets its old token
+# 3 crashes, 2 is elected, 3 returns and meets its old token
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: a token of an earlier life elects a second leader
 seed: 1

@@ -1,4 +1,4 @@
-# Q1: a voter forgets its promise and helps a second node to the same term
+# A voter forgets its promise and helps a second node to the same term
 name: a vote that was not durable is given twice
 seed: 1
 until: 20s

@@ -1,4 +1,4 @@
-# R9: the winner dies while it announces itself
+# The winner dies while it announces itself
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: all follow a dead winner
 seed: 1

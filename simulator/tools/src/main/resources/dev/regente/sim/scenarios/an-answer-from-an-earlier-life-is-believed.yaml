@@ -1,4 +1,4 @@
-# B7: 4 crashes, is back at once, and an OK of its first life still counts
+# 4 crashes, is back at once, and an OK of its first life still counts
 # For the other levels: --set cluster.heartbeat=100ms --set cluster.safety=tokens (or leased).
 name: an answer from an earlier life is believed
 seed: 1

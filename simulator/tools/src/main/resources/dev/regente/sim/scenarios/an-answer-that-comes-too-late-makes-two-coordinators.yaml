@@ -1,4 +1,4 @@
-# B6: OK takes longer than T1, both announce, and nobody suspects anybody
+# OK takes longer than T1, both announce, and nobody suspects anybody
 # For the other levels: --set cluster.heartbeat=100ms --set cluster.safety=tokens (or leased).
 name: an answer that comes too late makes two coordinators
 seed: 1

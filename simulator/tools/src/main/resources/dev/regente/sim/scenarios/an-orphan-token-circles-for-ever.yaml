@@ -1,4 +1,4 @@
-# R1: the starter dies, and nobody takes its token out of the ring
+# The starter dies, and nobody takes its token out of the ring
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: an orphan token circles for ever
 seed: 1

@@ -1,4 +1,4 @@
-# B5: 4 answers OK and dies, then 3 does
+# 4 answers OK and dies, then 3 does
 name: each dying answerer costs another round
 seed: 1
 until: 30s

@@ -1,4 +1,4 @@
-# Q6: all links are cut but those of node 1; the leader was 5
+# All links are cut but those of node 1; the leader was 5
 name: only the hub can reach a majority
 seed: 1
 until: 30s

@@ -1,4 +1,4 @@
-# R2: a successor list of length one; two neighbours crash
+# A successor list of length one; two neighbours crash
 # For the other levels: --set cluster.algorithm=ring --set cluster.without=[] --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: two dead in a row break the ring
 seed: 1

@@ -1,4 +1,4 @@
-# R4: one list passes 5 before it dies, the other one skips it
+# One list passes 5 before it dies, the other one skips it
 # For the other levels: --set cluster.algorithm=ring --set cluster.heartbeat=100ms --set cluster.safety=leased.
 name: two lists announce a dead node and a living one
 seed: 1

@@ -1,4 +1,4 @@
-# B0: the old leader returns while the new one announces itself
+# The old leader returns while the new one announces itself
 name: without a halt phase two idle nodes disagree
 seed: 1
 until: 20s

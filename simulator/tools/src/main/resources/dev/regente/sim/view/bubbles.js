@@ -56,7 +56,7 @@ class Bubbles {
       text.selectNodeContents(element); // lines of equal length may be shorter than the element
       return {w: Math.ceil(text.getBoundingClientRect().width + 2 * (parseFloat(paddingLeft) + parseFloat(borderLeftWidth))) + 1, h: element.offsetHeight};
     };
-    const right = x >= w / 2 - 1, gap = r * 1.25, beside = side => {
+    const right = x >= w / 2 - 1, gap = r * 1.35, beside = side => {
       const room = side ? w - x - gap - 6 : x - gap - 6;
       if (room < 84) return;
       const box = size(Math.min(room, 230));
@@ -65,7 +65,7 @@ class Bubbles {
     beside(right);
     if (Math.abs(x - w / 2) < r) beside(!right);
     const box = size(Math.min(w * 0.49, 210)), at = Math.max(4, Math.min(w - box.w - 4, x - box.w / 2 + (right ? 1 : -1) * Math.min(box.w / 4, r)));
-    spots.push({...box, x: at, y: y - r * (node && node.leads ? 1.95 : 1.15) - box.h}, {...box, x: at, y: y + r * 1.15, below: true});
+    spots.push({...box, x: at, y: y - r * (node && node.leads ? 2.15 : 1.3) - box.h}, {...box, x: at, y: y + r * 1.3, below: true});
     return spots;
   }
 }

@@ -51,7 +51,7 @@ const Explained = {
     "replace-refused": ["{by} does not accept this disk in place of the lost one: {reason}", "{by} não aceita este disco no lugar do perdido: {reason}"],
     "refused-replace": ["does not accept the new disk of {from}: {reason}", "não aceita o disco novo de {from}: {reason}"],
     "replaced": ["{node} now has a new disk in place of the lost one", "{node} agora tem um disco novo no lugar do perdido"],
-    "waits-for-barrier": ["has its majority, but waits {remainingMillis} ms more until the lease of {barrier} is surely over", "tem a maioria, mas espera mais {remainingMillis} ms até que a concessão de {barrier} tenha acabado com certeza"],
+    "waits-for-barrier": ["waits {remainingMillis} ms before it asks for votes, until the lease of {barrier} is surely over", "espera {remainingMillis} ms antes de pedir votos, até que a concessão de {barrier} tenha acabado com certeza"],
     "runs": ["runs {elections} elections", "conduz {elections} eleições"],
     "halted": ["takes part in nothing more", "não participa de mais nada"],
     "leads": ["leads with token {token}", "lidera com o token {token}"],
@@ -140,7 +140,7 @@ const Explained = {
     "mark": ["mark", "marca"], "base": ["base", "base"], "bytes": ["bytes", "bytes"], "published": ["published", "publicado"], "links": ["links", "enlaces"], "visited": ["visited", "visitados"], "phase": ["phase", "fase"], "type": ["message", "mensagem"], "mostMillis": ["at most ms", "no máximo ms"], "above": ["above", "acima de"],
   },
   values: {
-    "true": ["yes", "sim"], "false": ["no", "não"], "null": ["nobody", "ninguém"], "none": ["none", "nenhum"], "failed": ["failed", "falhou"],
+    "quarantine": ["any earlier leader", "qualquer líder anterior"], "true": ["yes", "sim"], "false": ["no", "não"], "null": ["nobody", "ninguém"], "none": ["none", "nenhum"], "failed": ["failed", "falhou"],
     "deadline": ["not enough answered in time", "poucos responderam a tempo"], "leader-alive": ["the leader is alive", "o líder está vivo"], "another-disk": ["another disk", "outro disco"], "closed": ["it is closing", "está encerrando"],
     "leads-already": ["it leads already", "já lidera"], "may-not-lead": ["it may not lead", "não pode liderar"], "nobody-could-lead": ["nobody else could lead", "ninguém mais poderia liderar"], "too-long": ["too long", "demorado demais"],
     "own-lap-is-out": ["its own lap is under way and stronger", "a própria volta está a caminho e é mais forte"], "not-its-newest": ["not the newest of that node", "não é a mais nova daquele nó"],

@@ -39,6 +39,7 @@ class Film {
     this.reading = new Set(); // the nodes whose last request to a database only read or renewed
     this.explained = new Map(); // what each node explained last
     this.end = 0;
+    this.asked = null;
     this.usual = 1; // the usual latency of a message in this run
     this.measured = 0;
     this.thoughts?.clear();
@@ -70,6 +71,8 @@ class Film {
     if (line.format) {
       this.head = line;
       this.nodes = line.nodes;
+      this.countdowns = new Countdowns(line);
+      this.database = line.algorithm === "database" && line.origin === "simulation" ? line.nodes.at(-1) : 0; // the node that is one
       for (const id of line.nodes) this.courses.set(id, [{at: -1, up: false, paused: false, role: "down", term: 0, leader: 0, votes: !line.voters || line.voters.includes(id)}]);
     } else if (line.violation) this.found.push({at: line.at / 1e6, property: line.violation, detail: line.detail, finding: !!line.finding, event: line.event});
     else if (line.end !== undefined) {
@@ -86,6 +89,8 @@ class Film {
     if (e.message) this.receive(e, at);
     for (const sent of e.sent || []) this.send(e.node, sent, at);
     if (e.node !== undefined) this.updateNode(e, at);
+    if (e.node !== undefined) this.countdowns.take(e, at);
+    this.asked = null; // see `leaders`
     this.thoughts?.take(e, at, this.head);
     if (e.cuts) this.cuts.push({at, pairs: Film.pairs(e.cuts)});
     const telling = (e.notices || []).some(notice => !/^(LeadUntil|Trusted|AtRisk|ChangeEnded)/.test(notice));
@@ -209,10 +214,15 @@ class Film {
     return {...now, leads: now.up && now.role === "leader" && this.leaders(time).some(reign => reign.node === id)};
   }
 
+  /** Returns the database as the stage shows it. `state` is a word for it, if it does not run. */
+  databaseAt(time, state) {
+    const {up, paused} = this.node(this.database, time);
+    return {id: this.database, database: true, up, paused, note: state || this.countdowns.rowText(time)};
+  }
+
   leaders(time) {
-    if (this.asked !== time || this.askedOf !== this.reigns.length) {
+    if (this.asked !== time) {
       this.asked = time;
-      this.askedOf = this.reigns.length;
       this.answer = this.reigns.filter(reign => reign.from <= time && time < reign.until);
     }
     return this.answer;

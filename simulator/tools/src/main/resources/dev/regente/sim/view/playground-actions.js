@@ -18,7 +18,7 @@ class ReaderActions {
     if (cut.length) first.push({text: words.rejoin, how: () => this.mend(cut.map(other => [id, other]))});
     const point = {x: box.left + box.width / 2 - parent.left, y: box.top + box.height / 2 - parent.top};
     first.push({text: words.more, how: () => this.chooseNext(id, point, button)});
-    this.panel.show(Words.fill(words.node, [id]), point, [{choices: first}], button);
+    this.panel.show(Words.fill(id === film.database ? words.database : words.node, [id]), point, [{choices: first}], button);
   }
 
   /** Shows the messages on their way to a node, and its pending events; the reader can choose one to happen next. */

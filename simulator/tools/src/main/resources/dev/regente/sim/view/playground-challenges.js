@@ -23,12 +23,15 @@ class Challenge {
     return parts.filter(([at, what], k) => !(k > 0 && ["cut", "heal"].includes(what) && parts[k - 1][1] === what && at - parts[k - 1][0] <= 2)).length;
   }
 
-  /** Says what the task is, or at the end of the run whether it is done. */
-  static says({film, over, choices = []}, time) {
+  /** Says what the task is; after a move, whether it is done. The simulator knows that before the reader has watched it. */
+  static says({film, over, choices = []}, time, playing) {
     const words = Words.get("playground"), moves = Challenge.moves(choices), {result} = film;
-    if (!over || !result || !moves || time < film.end - 100) return Words.fill(words.task, [film.head.name]);
-    const all = result.expectations, broken = all.find(each => !each.held);
-    const missed = broken && (all.length > 1 || broken.text.startsWith("always")) && broken; // a single other one is the task itself
-    return !result.held ? Words.fill(words.missed, [missed ? " (" + missed.text + ")" : ""]) : moves === 1 ? words.doneAtOnce : Words.fill(words.done, [moves]);
+    if (!moves) return Words.fill(words.task, [film.head.name]);
+    if (!over) return words.busy;
+    const watch = playing || time >= film.end - 100 ? "" : words.watch;
+    if (result?.held) return [moves === 1 ? words.doneAtOnce : Words.fill(words.done, [moves]), watch || words.keep].join(" ");
+    const broken = (result?.expectations || []).filter(each => !each.held), first = broken.find(each => each.text.startsWith("always")) || broken[0];
+    const why = first && ExpectationWords.missed(first.text);
+    return [Words.fill(words.missed, [why ? ": " + why : ""]), watch, first?.text.startsWith("always") ? words.otherwise : words.again].filter(each => each).join(" ");
   }
 }

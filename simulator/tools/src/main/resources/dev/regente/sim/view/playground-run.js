@@ -18,11 +18,12 @@ class Run {
 
   get film() { return this.course.film; }
 
-  /** Opens another run. With `whole` it is computed to its end in advance. */
-  open(request, whole) {
+  /** Opens another run. With `whole` it is computed to its end in advance. Unless it `mayChallenge`, unmet expectations are no task. */
+  open(request, whole, mayChallenge) {
     return this.work(async () => {
       const {yaml, choices} = request || {};
-      this.challenge = whole && !!choices && choices.length > 0 && await this.needsMoves(yaml);
+      this.mayChallenge = mayChallenge;
+      this.challenge = mayChallenge && whole && !!choices && choices.length > 0 && await this.needsMoves(yaml);
       const state = await (request ? this.engine.open({...request, brief: true}) : this.engine.run());
       const course = {film: new Film(new Thoughts()), seen: 0, split: 0, prepared: -Infinity};
       course.film.whole = whole;
@@ -49,7 +50,7 @@ class Run {
     course.changesMembers = state.changesMembers;
     if (state.yaml) course.yaml = state.yaml;
     course.film.setCuts(state.cuts);
-    if (course.film.whole && !course.choices.length && course.film.result && !course.film.result.held) this.challenge = true;
+    if (this.mayChallenge && course.film.whole && !course.choices.length && course.film.result && !course.film.result.held) this.challenge = true;
   }
 
   /** Brings the simulator to this course, if it is at another. */

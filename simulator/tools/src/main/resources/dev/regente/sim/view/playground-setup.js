@@ -36,7 +36,7 @@ class Setup {
     }));
     const confirmed = Setup.CONFIRMED.includes(this.chosen.algorithm);
     if (confirmed && this.chosen.level === "classic") this.chosen.level = "tokens";
-    level.replaceChildren(...Object.keys(words.levels).filter(id => id !== "classic" || !confirmed).map(id => option(words.levels[id], id)));
+    level.replaceChildren(...Object.keys(words.levels).filter(id => id !== "classic" || !confirmed).map(id => option((this.chosen.algorithm === "database" ? words.databaseLevels : words.levels)[id], id)));
     rules.replaceChildren(...Object.keys(words.ruleChoices).map(id => option(words.ruleChoices[id], id)));
     rules.parentElement.hidden = !this.lacksRules;
     nodes.replaceChildren(...Setup.SIZES.map(size => option(size, size)));
@@ -47,6 +47,13 @@ class Setup {
     const own = Setup.OWN.includes(this.chosen.algorithm);
     level.parentElement.hidden = !own;
     for (const each of [nodes, delay, loss]) each.parentElement.hidden = !!this.scenario; // a scenario contains these settings
+  }
+
+  /** Returns the rule by which the nodes of a run elect; empty if they elect nobody, or by an unknown algorithm. */
+  static rule({algorithm, safety, system}) {
+    const words = Words.get("playground"), known = system !== "heartbeats" && Explained.own(words.algorithms, algorithm);
+    const level = algorithm === "database" ? words.databaseTexts[safety] : Setup.OWN.includes(algorithm) ? words.levelTexts[safety] : "";
+    return known ? [known[1], level].filter(each => each).join(" ") : "";
   }
 
   /** Whether the scenario leaves out rules of the algorithm. */

@@ -1,6 +1,7 @@
 /** What the playground says, in both languages; the rest is in `words.js`. */
 Words.all.en.playground = {
   title: "Regente", own: "A cluster of your own",
+  purpose: "A cluster elects a leader so that exactly one node does a job, such as charging a customer, even when nodes fail.",
   algorithm: "Algorithm", level: "Safety", nodes: "Nodes", network: "Messages take", lost: "Get lost",
   levels: {classic: "none (textbook)", tokens: "majority", leased: "majority, lease"},
   levelTexts: {
@@ -8,6 +9,12 @@ Words.all.en.playground = {
     tokens: "A majority must agree, and each lead has a higher number, its term. An old leader may not know yet that it is over.",
     leased: "A majority must agree, and only for a moment, the lease. Whoever cannot renew it stops leading before another begins.",
   },
+  databaseLevels: {tokens: "row", leased: "row, lease"},
+  databaseTexts: {
+    tokens: "No votes are needed. Each new leader writes a higher term. An old leader may not know yet that it is over.",
+    leased: "No votes are needed. The row holds for a moment, the lease: the leader renews it, and another may take the row only after that.",
+  },
+  arcs: {lease: "lease left", timeout: "time until a timeout"}, database: "The database (node {0})",
   rules: "Rules", ruleChoices: {missing: "one is missing", all: "all"}, compare: {missing: "Now choose “Rules: all” at the top: the same faults, with the missing rule.", all: "The same faults as before, but with all rules."},
   delays: {fast: "5 to 15 ms", usual: "20 to 60 ms", slow: "100 to 250 ms", uneven: "uneven"},
   losses: {0: "none", 1: "1 in 100", 5: "5 in 100", 20: "20 in 100"},
@@ -16,7 +23,7 @@ Words.all.en.playground = {
     bully: ["Bully", "A node that misses the leader asks all higher ones. If none answers, it leads; else it waits for them."],
     ring: ["Ring", "A message goes round and collects who is there. The highest of them leads."],
     random: ["Random", "A node that misses the leader waits for a random time, and then asks for votes."],
-    database: ["A row in a database", "The last node is a database. Who writes itself into its row leads, and must write again and again."],
+    database: ["A row in a database", "The last node is a database. The server whose name is in its row leads."],
     "bully-1982": ["Bully of 1982", "As first published: the winner first halts all lower nodes, then names itself."],
     "bully-grant": ["Bully with a grant", "Whoever begins collects the answers, and grants the lead to the highest."],
     invitation: ["Invitation", "Every node begins as the leader of a group of one. Groups that meet become one."],
@@ -69,7 +76,7 @@ Words.all.en.playground = {
   tooLong: "The run in this link has more than {0} MB. Share it as a file.",
   noEngine: "This page was made without its simulator.", elsewhere: "The run went on in another window. This is where it stands.",
   unreadable: "This is neither a scenario nor a run.", busy: "Computing…", failed: "That did not work: {0}",
-  help: "Help", helpText: "Every node runs a real election program, the same that runs in production; time, network and crashes are simulated. A crown marks who leads. Colours tell who follows whom. A thin dashed ring marks a node without a vote. Red is lost. Elections are shown slowly, waiting passes faster.",
+  help: "Help", helpText: "Every node runs a real election program, the same that runs in production; time, network and crashes are simulated. A crown marks who leads. Colours tell who follows whom. A thin dashed ring marks a node without a vote. A gold arc is what is left of a lease, a grey one of a timeout. Red is lost. Elections are shown slowly, waiting passes faster.",
   keys: [["Space", "play, pause"], ["← →", "step back, step on"], ["Page ↑ ↓, clicker", "to what happened before, to what happens next"], ["1 … 9", "choose a node"], ["Tab, arrows, Enter", "go to the nodes, choose one"], ["h", "mend the network"], ["u", "undo"], ["+ −", "faster, slower"], ["d", "details: lanes, causes, states"], ["t", "show or hide what the nodes think"], ["f", "full screen"], ["l", "Português"], ["?", "this list"]],
   challengesTitle: "Challenges",
   challenges: {
@@ -77,8 +84,8 @@ Words.all.en.playground = {
     "three-wins": ["Let node 3 win while node 4 lives", "You may not kill node 4."],
     "one-cut": ["Stop the whole cluster with one cut", "Nodes 1 and 2 are dead already. You may not kill another."],
   },
-  task: "{0}: click a node, a message or a link.", done: "Done in {0} moves. Can you do it in fewer? “Share…” keeps your solution.", doneAtOnce: "Done in one move: nobody needs fewer. “Share…” keeps your solution.",
-  missed: "Not yet{0}. Go back on the time line, and try something else.",
+  task: "{0}: click a node, a message or a link, then press Play.", done: "Done in {0} moves. Can you do it in fewer?", doneAtOnce: "Done in one move: nobody needs fewer.",
+  missed: "Not yet{0}.", watch: "Press Play to watch.", keep: "“Share…” keeps your solution.", again: "Make another move, or undo.", otherwise: "Undo, and try something else.",
   stories: {
     "principal-returns": ["The boss comes back", "Node 4 leads in place of node 5. Now 5 returns."],
     "a-partition-makes-two-leaders": ["Two leaders", "The textbook's algorithm in a split network."],
@@ -93,6 +100,7 @@ Words.all.en.playground = {
 };
 Words.all.pt.playground = {
   title: "Regente", own: "Um cluster seu",
+  purpose: "Um cluster elege um líder para que um só nó faça cada tarefa, como cobrar um cliente, mesmo quando nós falham.",
   algorithm: "Algoritmo", level: "Garantia", nodes: "Nós", network: "Mensagens levam", lost: "Perdem-se",
   levels: {classic: "nenhuma (livro)", tokens: "maioria", leased: "maioria, concessão"},
   levelTexts: {
@@ -100,6 +108,12 @@ Words.all.pt.playground = {
     tokens: "Uma maioria precisa concordar, e cada liderança tem um número maior, o mandato. Um líder antigo pode ainda não saber que acabou.",
     leased: "Uma maioria precisa concordar, e só por um instante, a concessão (lease). Quem não consegue renová-la deixa de liderar antes que outro comece.",
   },
+  databaseLevels: {tokens: "linha", leased: "linha, concessão"},
+  databaseTexts: {
+    tokens: "Não há votação. Cada novo líder grava um mandato maior. Um líder antigo pode ainda não saber que acabou.",
+    leased: "Não há votação. A linha vale por um instante, a concessão (lease): o líder a renova, e outro só pode tomá-la depois que ela vence.",
+  },
+  arcs: {lease: "resto da concessão", timeout: "tempo até um timeout"}, database: "O banco de dados (nó {0})",
   rules: "Regras", ruleChoices: {missing: "falta uma", all: "todas"}, compare: {missing: "Agora escolha “Regras: todas” no alto: as mesmas falhas, com a regra que falta.", all: "As mesmas falhas de antes, mas com todas as regras."},
   delays: {fast: "5 a 15 ms", usual: "20 a 60 ms", slow: "100 a 250 ms", uneven: "irregular"},
   losses: {0: "nenhuma", 1: "1 em 100", 5: "5 em 100", 20: "20 em 100"},
@@ -108,7 +122,7 @@ Words.all.pt.playground = {
     bully: ["Valentão (Bully)", "Um nó que sente falta do líder pergunta a todos os maiores. Se nenhum responde, ele lidera; senão, espera por eles."],
     ring: ["Anel (Ring)", "Uma mensagem dá a volta e anota quem está presente. O maior deles lidera."],
     random: ["Aleatório", "Um nó que sente falta do líder espera um tempo sorteado, e então pede votos."],
-    database: ["Uma linha num banco de dados", "O último nó é um banco de dados. Quem se escreve na linha lidera, e precisa escrever de novo e de novo."],
+    database: ["Uma linha num banco de dados", "O último nó é um banco de dados. Lidera o servidor cujo nome está na linha dele."],
     "bully-1982": ["Valentão de 1982", "Como foi publicado: o vencedor primeiro detém todos os menores, depois se anuncia."],
     "bully-grant": ["Valentão com indicação", "Quem começa reúne as respostas e entrega a liderança ao maior."],
     invitation: ["Convite (Invitation)", "Cada nó começa como líder de um grupo só seu. Grupos que se encontram se unem."],
@@ -161,7 +175,7 @@ Words.all.pt.playground = {
   tooLong: "A execução neste link tem mais de {0} MB. Compartilhe-a como arquivo.",
   noEngine: "Esta página foi feita sem o simulador.", elsewhere: "A execução seguiu em outra janela. É aqui que ela está.",
   unreadable: "Isto não é um cenário nem uma execução.", busy: "Calculando…", failed: "Não funcionou: {0}",
-  help: "Ajuda", helpText: "Cada nó roda um programa de eleição de verdade, o mesmo que roda em produção; o tempo, a rede e as quedas são simulados. Uma coroa marca quem lidera. As cores dizem quem segue quem. Um anel fino e tracejado marca um nó sem voto. Vermelho é perdido. Eleições são mostradas devagar, a espera passa mais depressa.",
+  help: "Ajuda", helpText: "Cada nó roda um programa de eleição de verdade, o mesmo que roda em produção; o tempo, a rede e as quedas são simulados. Uma coroa marca quem lidera. As cores dizem quem segue quem. Um anel fino e tracejado marca um nó sem voto. Um arco dourado é o que resta de uma concessão; um cinza, de um timeout. Vermelho é perdido. Eleições são mostradas devagar, a espera passa mais depressa.",
   keys: [["Espaço", "continuar, parar"], ["← →", "um passo atrás, um passo adiante"], ["Page ↑ ↓, controle", "ao que aconteceu antes, ao que acontece depois"], ["1 … 9", "escolher um nó"], ["Tab, setas, Enter", "ir aos nós, escolher um"], ["h", "consertar a rede"], ["u", "desfazer"], ["+ −", "mais rápido, mais devagar"], ["d", "detalhes: raias, causas, estados"], ["t", "mostrar ou esconder o que os nós pensam"], ["f", "tela cheia"], ["l", "English"], ["?", "esta lista"]],
   challengesTitle: "Desafios",
   challenges: {
@@ -169,8 +183,8 @@ Words.all.pt.playground = {
     "three-wins": ["Faça o nó 3 vencer com o nó 4 em execução", "Você não pode derrubar o nó 4."],
     "one-cut": ["Pare o cluster inteiro com um só corte", "Os nós 1 e 2 já caíram. Você não pode derrubar outro."],
   },
-  task: "{0}: clique num nó, numa mensagem ou num enlace.", done: "Feito em {0} ações. Consegue com menos? “Enviar…” guarda a sua solução.", doneAtOnce: "Feito com uma só ação: não dá para usar menos. “Enviar…” guarda a sua solução.",
-  missed: "Ainda não{0}. Volte na linha do tempo e tente outra coisa.",
+  task: "{0}: clique num nó, numa mensagem ou num enlace, e aperte Continuar.", done: "Feito em {0} ações. Consegue com menos?", doneAtOnce: "Feito com uma só ação: não dá para usar menos.",
+  missed: "Ainda não{0}.", watch: "Aperte Continuar para ver.", keep: "“Enviar…” guarda a sua solução.", again: "Faça outra ação, ou desfaça.", otherwise: "Desfaça e tente outra coisa.",
   stories: {
     "principal-returns": ["O titular volta", "O nó 4 lidera no lugar do nó 5. Agora o 5 volta."],
     "a-partition-makes-two-leaders": ["Dois líderes", "O algoritmo do livro numa rede dividida."],

@@ -34,7 +34,7 @@ class Playground {
     this.actions = new ReaderActions(this, this.choices);
     this.dialogs = new PlaygroundDialogs(this);
     this.details = new Details($("details"), () => this.toggleDetails());
-    this.stage = new Stage($("stage"), {onNode: id => this.actions.chooseNode(id), onMessage: (id, at) => this.actions.chooseMessage(id, at), onLink: (a, b) => this.actions.toggleLink(a, b), onCut: pairs => this.actions.cut(pairs)});
+    this.stage = new Stage($("stage"), {arcs: true, onNode: id => this.actions.chooseNode(id), onMessage: (id, at) => this.actions.chooseMessage(id, at), onLink: (a, b) => this.actions.toggleLink(a, b), onCut: pairs => this.actions.cut(pairs)});
     this.bubbles = new Bubbles(this.stage, [$("heal"), $("undo")]);
     this.thinks = true; // whether the nodes show their thoughts
     this.timeline = new Timeline($("timeline"), {onSeek: time => this.seek(time), onReturn: course => this.actions.returnTo(course)});
@@ -58,7 +58,7 @@ class Playground {
     const asked = request && {yaml: request.yaml, run: request.run, choices: request.choices, at: Math.round((request.time || 0) * 1e6)};
     const whole = !request || !!request.whole;
     this.say(this.words.busy);
-    await this.run.open(asked, whole);
+    await this.run.open(asked, whole, !request?.scenario || !!this.run.challenge); // another algorithm need not meet the expectations
     this.say("");
     const {film, course} = this.run;
     if (!course.yaml) course.yaml = request && request.yaml;
@@ -113,12 +113,13 @@ class Playground {
     if (!this.run.course || this.details.open) return;
     if (this.run.challenge && !this.posed) this.pose();
     const before = performance.now(), {film, course} = this.run;
+    if (this.time < film.end && this.$("said").textContent === this.words.over) this.say("");
     if (this.playing && !this.choices.open && !this.changing) this.advance(passed);
     course.seen = Math.max(course.seen, this.time);
     course.shown = Math.max(course.shown || 0, this.time);
     this.run.ahead(this.time).catch(error => { this.playing = false; this.sayPlaying(); this.fail(error); });
     this.tell();
-    const sight = [this.time, film.end, this.told, this.run.courses.length, this.run.undone.length, this.tried.size, this.run.challenge, this.run.course.over, Words.language, document.documentElement.dataset.theme, innerWidth, this.thinks].join();
+    const sight = [this.time, film.end, this.told, this.run.courses.length, this.run.undone.length, this.tried.size, this.run.challenge, this.run.course.over, this.playing, Words.language, document.documentElement.dataset.theme, innerWidth, this.thinks].join();
     if (sight === this.sight) return; // nothing has changed
     this.sight = sight;
     this.show();
@@ -135,6 +136,7 @@ class Playground {
     const caption = film.whole && !this.until && this.story.find((each, i, all) => each.time > this.time && each.time <= time && !(all[i + 1] && all[i + 1].time === each.time));
     this.time = caption ? caption.time : time;
     if (caption && caption.kind !== "retires") this.reading = Math.min(1800, 20 * (caption.text + caption.why).length);
+    if (this.until === Infinity) this.until = this.chapters().find(each => each > this.chapterFrom) ?? Infinity;
     if (this.until && this.time >= this.until) { this.time = this.until; this.play(false); }
     const waits = !course.over && this.time >= film.end; // the simulator has not computed that yet
     this.waited = waits ? (this.waited || 0) + passed : 0;
@@ -177,15 +179,19 @@ class Playground {
     if (time !== null) this.time = time;
   }
 
-  /** Plays until the next caption of the story; a second call jumps there. */
+  /** Returns the times at which the captions of the story are shown best. */
+  chapters() { return this.story.map(each => Math.min(each.time + this.run.film.usual, this.run.film.end)); }
+
+  /** Plays until the next caption of the story; a second call jumps there. At the end of the run it stays there. */
   chapter(direction) {
-    const little = this.run.film.usual, times = this.story.map(each => Math.min(each.time + little, this.run.film.end));
+    const {film, course} = this.run, times = this.chapters();
     this.choices.close();
-    if (direction < 0) { const before = times.filter(time => time < this.time - 1); this.seek(before.length ? before[before.length - 1] : 0); return; }
-    const next = times.find(time => time > this.time + 1e-6);
-    if (this.until && next !== undefined) { this.time = this.until; this.play(false); return; }
+    if (direction < 0) { this.seek(times.findLast(time => time < this.time - 1) ?? 0); return; }
+    if (course.over && this.time >= film.end) { this.play(false); this.say(this.words.over); return; }
+    if (this.until) { this.time = Math.min(this.until, film.end); this.play(false); return; }
     this.play(true);
-    this.until = next === undefined ? Infinity : next;
+    this.chapterFrom = this.time + 1e-6;
+    this.until = times.find(time => time > this.chapterFrom) ?? Infinity; // `advance` waits for a caption that is not computed yet
   }
 
   // ---- what is seen
@@ -195,8 +201,9 @@ class Playground {
     const {film} = this.run, {words} = this;
     return film.nodes.map(id => {
       const node = film.node(id, time), expired = node.role === "leader" && !node.leads;
+      if (id === film.database) return film.databaseAt(time, !node.up ? words.note.down : node.paused ? words.note.paused : "");
       const note = !node.up ? words.note.down : node.paused ? words.note.paused : expired ? words.note.expired : node.leads ? (node.term ? Words.fill(words.note.term, [node.term]) : words.note.leads) : !node.votes ? words.note.voteless : node.leader ? Words.fill(words.note.follows, [node.leader]) : words.note.seeks;
-      return {id, up: node.up, paused: node.paused, leads: node.leads, follows: node.leader && node.role === "follower" ? node.leader : null, term: node.term, votes: node.votes, note};
+      return {id, up: node.up, paused: node.paused, leads: node.leads, follows: node.leader && node.role === "follower" ? node.leader : null, term: node.term, votes: node.votes, note, arcs: film.countdowns.arcs(id, time)};
     });
   }
 
@@ -204,12 +211,12 @@ class Playground {
     const {film} = this.run, {words, time} = this, nodes = this.nodesAt(time);
     this.stage.show({nodes, cuts: film.cutsAt(time), messages: film.underWay(time)});
     const leaders = film.leaders(time).map(reign => reign.node), seconds = Words.seconds(time * 1e6, film.usual < 5 ? 3 : 2);
-    const says = this.headline(leaders.sort((a, b) => a - b), nodes);
+    const says = Captions.headline(leaders.sort((a, b) => a - b), nodes);
     this.$("clock").textContent = seconds;
     this.timeline.show({courses: this.run.courses, time, marks: this.story.map(each => each.time), says: Words.fill(words.moment, [Words.seconds(time * 1e6, 1), says])});
     const caption = this.story.findLast(each => each.time <= time);
     this.write("says", says);
-    this.write("why", caption ? [caption.kind === "leads" && leaders.includes(caption.nodes[0]) ? "" : caption.text + ".", caption.why].filter(each => each).join(" ") : "");
+    this.write("why", Captions.why(this.story, film, time));
     this.write("tries", this.suggestion(nodes, leaders));
     if (caption !== this.current) {
       this.current = caption;
@@ -230,19 +237,11 @@ class Playground {
     list.scrollTop = item.offsetTop - (list.clientHeight - item.offsetHeight) / 2;
   }
 
-  /** Says who leads now. */
-  headline(leaders, nodes) {
-    const {words} = this, last = leaders[leaders.length - 1], frozen = nodes.some(node => node.leads && !node.paused) ? "" : words.frozen;
-    if (leaders.length === 0) return words.nobodyLeads;
-    if (leaders.length > 5) return Words.fill(words.manyLead, [leaders.length]);
-    return leaders.length === 1 ? Words.fill(words.leadsNow, [last]) + frozen : Words.fill(words.lead, [leaders.slice(0, -1).join(", "), last]);
-  }
-
   write(id, text) { const element = this.$(id); if (element.textContent !== text) element.textContent = text; }
 
   /** Returns a suggestion that the reader has not tried yet. */
   suggestion(nodes, leaders) {
-    if (this.run.challenge) return Challenge.says(this.run.course, this.time);
+    if (this.run.challenge) return Challenge.says(this.run.course, this.time, this.playing);
     const {words, tried} = this, down = nodes.find(node => !node.up), say = (key, value) => Words.fill(words.tries[key], [value]);
     if (this.run.film.whole && !tried.size) return this.setup.lacksRules && this.run.course.over && this.time >= this.run.film.end - 1 ? words.compare[this.setup.chosen.rules] : "";
     if (!this.setup.recovers) return tried.has("past") ? say("free") : this.time < this.run.film.end - 1 ? say("lose") : say("past");
@@ -261,7 +260,7 @@ class Playground {
     const began = performance.now();
     if (film.at.length > 5000 && this.playing && began < this.tellsAfter) return; // for a long run this takes longer than a frame
     this.told = known;
-    this.story = Story.of(new RunTrace(film.text)).map(each => ({...each, time: each.kind === "end" ? film.end : each.at / 1e6})).filter(each => each.kind !== "end" || course.over);
+    this.story = Story.of(new RunTrace(film.text), true).map(each => ({...each, time: each.kind === "end" ? film.end : each.at / 1e6})).filter(each => each.kind !== "end" || course.over);
     const list = this.$("story").querySelector("ol");
     list.replaceChildren(...this.story.map(each => {
       const item = document.createElement("li"), button = document.createElement("button"), time = document.createElement("time");
@@ -272,7 +271,7 @@ class Playground {
       item.append(button);
       return item;
     }));
-    this.current = null;
+    this.current = this.sight = null;
     this.tellsAfter = began + 40 * (performance.now() - began);
   }
 
@@ -312,13 +311,15 @@ class Playground {
     $("thoughts").setAttribute("aria-pressed", String(this.thinks));
     this.setup.speak();
     if (!this.run.course) return;
-    const {head} = this.run.film, {algorithm} = this.setup.chosen;
+    const {head} = this.run.film;
     const name = this.run.film.whole ? ScenarioTitles.of(head.name) : words.own;
     document.querySelector("h1").textContent = this.run.film.whole ? name : words.title;
     document.title = name + " · Regente";
     $("stage").setAttribute("aria-label", Words.fill(words.stage, [this.run.film.nodes.length]));
-    $("rule").textContent = [words.algorithms[algorithm][1], Setup.OWN.includes(algorithm) ? words.levelTexts[this.setup.chosen.level] : ""].join(" ");
-    Glossary.write($("terms"), [$("rule").textContent, Setup.OWN.includes(algorithm) && this.setup.chosen.level !== "classic" ? Words.get("term") : ""].join(" "));
+    $("rule").textContent = Setup.rule(head);
+    $("purpose").hidden = !!this.run.film.whole;
+    $("arcs").replaceChildren(...Object.keys(words.arcs).filter(kind => kind !== "lease" || head.safety === "leased").map(kind => Inspector.el("span", kind, words.arcs[kind])));
+    Glossary.write($("terms"), [$("rule").textContent, Setup.OWN.includes(head.algorithm) && head.safety !== "classic" ? Words.get("term") : ""].join(" "));
     this.told = -1;
     this.play(this.playing);
   }

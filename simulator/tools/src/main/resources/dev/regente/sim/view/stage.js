@@ -11,7 +11,7 @@ class Stage {
   static SWARM = 800;
 
   /**
-   * Options: `layout` "ring" or "star"; `links` "all" or "ring", the links that are drawn; `label`, the name of the picture for
+   * Options: `layout` "ring" or "star"; `links` "all" or "ring", the links that are drawn; `arcs`, whether to leave room for arcs; `label`, the name of the picture for
    * screen readers. Callbacks: `onNode(id)`, `onMessage(id, {x, y})`, `onLink(a, b, {x, y})`, and `onCut([[a, b], ...])` for a line
    * drawn across links; things without a callback cannot be chosen.
    */
@@ -31,6 +31,7 @@ class Stage {
       document.adoptedStyleSheets = [...document.adoptedStyleSheets, Stage.style];
     }
     element.classList.add("stage");
+    element.classList.toggle("arcs", !!options.arcs);
     element.setAttribute("role", "group");
     if (options.label) element.setAttribute("aria-label", options.label);
     this.canvas = document.createElement("canvas"); // links, below the nodes
@@ -53,7 +54,8 @@ class Stage {
   }
 
   /**
-   * Shows one frame: `nodes` [{id, label, up, paused, leads, follows, term, votes, note}] (`note` is a short text below the node;
+   * Shows one frame: `nodes` [{id, label, up, paused, leads, follows, term, votes, note, database, arcs}] (`note` is a short text below the node;
+   * `arcs` [{lease, share}] show the share of a lease or timeout that is left;
    * `votes` is false for one that only observes), `cuts` [{a, b, oneWay}], `messages` [{id, from, to, kind: "election"|"heartbeat"|"lost", type, progress, quiet}] . The type of a
    * `quiet` message is not shown. A lost one fades half-way, or at `progress` if `broken`, 0 to 1, says how far it has faded.
    */
@@ -97,7 +99,7 @@ class Stage {
     // the size of the ring depends on the radius of the nodes, and that on the ring: a few iterations converge
     let r = most, wide = 0, high = 0, edge = null;
     for (let i = 0; i < 6; i++) {
-      high = Math.max(20, this.h / 2 - r * (few ? 1.95 : 1.5));
+      high = Math.max(20, this.h / 2 - r * (few ? this.options.arcs ? 2.1 : 1.95 : 1.5));
       wide = Math.max(20, Math.min(this.w / 2 - r * (few ? 1.7 : 1.3), high * 1.7));
       high = Math.min(high, wide * 1.45);
       edge = Stage.ellipse(wide, high, Math.max(1, around.length));
@@ -183,14 +185,14 @@ class Stage {
     nodes.forEach((node, place) => {
       const button = this.buttons.get(node.id);
       const up = node.up !== false;
-      const state = !up ? "down" : node.paused ? "paused" : node.leads ? "leads" : node.follows !== undefined && node.follows !== null ? "follows" : "seeks";
+      const state = !up ? "down" : node.paused ? "paused" : node.database ? "stores" : node.leads ? "leads" : node.follows !== undefined && node.follows !== null ? "follows" : "seeks";
       const leader = node.leads ? place : nodes.findIndex(each => each.id === node.follows);
       const term = leader >= 0 && nodes[leader].leads ? nodes[leader].term : node.term; // some followers know no term
-      const colour = state === "down" || state === "seeks" ? "" : Stage.colour(term, leader);
+      const colour = state === "down" || state === "seeks" || node.database ? "" : Stage.colour(term, leader);
       const look = [state, node.leads && up, colour, node.label, node.note, node.votes].join("|");
       if (button.look === look) return;
       button.look = look;
-      button.className = "node " + state + (node.leads && up ? " crowned" : "") + (node.votes === false ? " observes" : "");
+      button.className = "node " + state + (node.leads && up ? " crowned" : "") + (node.votes === false ? " observes" : "") + (node.database ? " database" : "");
       button.style.setProperty("--c", colour || "var(--faint)");
       button.firstChild.textContent = node.label ?? node.id;
       button.lastChild.textContent = node.note || "";
@@ -227,6 +229,7 @@ class Stage {
     this.ink = style.getPropertyValue("--ink-on-stage").trim();
     this.faint = style.getPropertyValue("--faint").trim();
     this.paper = style.getPropertyValue("--paper-on-stage").trim();
+    this.gold = style.getPropertyValue("--gold").trim();
     this.lost = style.getPropertyValue("--lost").trim();
     if (this.picture.nodes.length) this.show(this.picture);
   }
@@ -238,6 +241,7 @@ class Stage {
     back.clearRect(0, 0, this.w, this.h);
     pen.clearRect(0, 0, this.w, this.h);
     this.drawLinks();
+    this.drawArcs();
     const messages = picture.messages || [];
     this.labels = [];
     if (messages.length > Stage.SWARM) this.drawDots(messages);
@@ -310,6 +314,24 @@ class Stage {
       pen.lineTo(other.x - x * stub, other.y - y * stub);
     }
     pen.stroke();
+    pen.globalAlpha = 1;
+  }
+
+  /** Draws what is left of each lease and timeout round its node, from the top. */
+  drawArcs() {
+    const {back: pen, r} = this;
+    pen.lineCap = "butt";
+    for (const {id, arcs = []} of this.picture.nodes) {
+      const {x, y} = this.places.get(id);
+      arcs.forEach(({lease, share}, i) => {
+        pen.strokeStyle = lease ? this.gold : this.ink;
+        pen.globalAlpha = lease ? 1 : 0.45;
+        pen.lineWidth = Math.max(2, r * (lease ? 0.11 : 0.07));
+        pen.beginPath();
+        pen.arc(x, y, r * (1.11 + 0.12 * i), -Math.PI / 2, 2 * Math.PI * share - Math.PI / 2);
+        pen.stroke();
+      });
+    }
     pen.globalAlpha = 1;
   }
 
@@ -405,9 +427,9 @@ class Stage {
 
   /** Returns the boxes of a node at a point: the node with its crown, and the note below it. */
   around(id, x, y) {
-    const {r} = this, node = this.picture.nodes.find(each => each.id === id) || {}, above = node.leads ? 1.8 : 1;
-    const wide = (node.note || "").length * Math.max(12, r * 0.34) * 0.29;
-    return [{id, x: x - r, y: y - r * above, w: 2 * r, h: r * (above + 1)}, {id, note: true, x: x - wide, y: y + r, w: 2 * wide, h: Math.max(r * 0.7, r * 0.2 + 16)}];
+    const {r} = this, node = this.picture.nodes.find(each => each.id === id) || {}, out = this.options.arcs ? 0.25 : 0, above = node.leads ? 1.8 + out : 1;
+    const lines = (node.note || "").split("\n"), size = Math.max(12, r * 0.34), wide = Math.max(...lines.map(line => line.length)) * size * 0.29;
+    return [{id, x: x - r, y: y - r * above, w: 2 * r, h: r * (above + 1)}, {id, note: true, x: x - wide, y: y + r, w: 2 * wide, h: Math.max(r * 0.7, r * 0.2 + 16) + (node.database ? (lines.length - 1) * size * 1.1 : r * out)}];
   }
 
   drawCutLine() {
@@ -543,6 +565,13 @@ class Stage {
 .stage .down { border: max(1.5px, calc(.06 * var(--r))) dashed var(--faint); color: var(--faint); background: linear-gradient(45deg, transparent 48.5%, var(--faint) 48.5%, var(--faint) 51.5%, transparent 51.5%), var(--paper-on-stage); }
 .stage .paused { border-style: double; border-width: max(3px, calc(.2 * var(--r))); }
 .stage .paused::after { content: ""; position: absolute; right: -8%; top: -8%; width: calc(.36 * var(--r)); height: calc(.56 * var(--r)); border: solid var(--ink-on-stage); border-width: 0 calc(.12 * var(--r)); }
+.stage.arcs .node span { top: calc(100% + .42 * var(--r)); }
+.stage.arcs .crowned::before { bottom: calc(100% + .32 * var(--r)); }
+.stage .node.database { border-radius: 50% / 20%; border-width: max(2px, calc(.06 * var(--r))); padding-top: calc(.5 * var(--r)); font-size: calc(.6 * var(--r)); }
+.stage .node.stores { border-color: var(--ink-on-stage); background: color-mix(in srgb, var(--faint) 22%, var(--paper-on-stage)); }
+.stage .database::before { content: ""; position: absolute; inset: calc(-.06 * var(--r)) calc(-.06 * var(--r)) auto; height: 38%; border: inherit; border-radius: 50%; }
+.stage .node.database span { top: calc(100% + .14 * var(--r)); white-space: pre; text-align: center; font-variant-numeric: tabular-nums; }
+.stage .stores span { outline: 1px solid var(--faint); }
 @media (forced-colors: active) { .stage .node { forced-color-adjust: none; } }
 `;
 }

@@ -129,6 +129,7 @@ class StoryPlayer {
     const {film, time} = this, say = key => Words.get(key);
     const nodes = film.nodes.map(id => {
       const node = film.node(id, time), follows = node.leader && node.role === "follower" ? node.leader : null;
+      if (id === film.database) return film.databaseAt(time, !node.up ? say("down") : node.paused ? say("paused") : "");
       const note = !node.up ? say("down") : node.paused ? say("paused") : node.leads ? say("leader") + (node.term ? " · " + say("term") + " " + node.term : "") : follows ? say("follower") + " " + follows : say(node.role === "leader" ? "expired" : "seeking");
       return {id, up: node.up, paused: node.paused, leads: node.leads, follows, term: node.term, votes: node.votes, note};
     });

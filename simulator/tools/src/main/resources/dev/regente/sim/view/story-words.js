@@ -8,6 +8,9 @@ const StoryWords = (() => {
   return {
     en: {
       begin: n => n + (n === 1 ? " node starts" : " nodes start"), nobodyYet: "None of them leads yet.",
+      beginWithDatabase: n => n + (n === 1 ? " server" : " servers") + " and a database start",
+      database: {crashes: ["The database crashes", "Until it is back, nobody can renew the row or take it."], starts: ["The database starts"], pauses: ["The database stands still", "Until it goes on, nobody can renew the row or take it."], resumes: ["The database goes on"]},
+      row: (id, term) => "row: node " + id + ", term " + term, rowLeft: time => time + " left", rowExpired: "lease over", rowEmpty: "row: empty",
       crashes: ids => big(nodes(ids)) + s(ids, "crashes", "crash"), stops: ids => big(nodes(ids)) + s(ids, "stops", "stop"), led: id => "Node " + id + " was the leader.",
       starts: ids => big(nodes(ids)) + s(ids, "starts", "start"), restarts: ids => big(nodes(ids)) + s(ids, "starts again", "start again"),
       pauses: ids => big(nodes(ids)) + s(ids, "stands still", "stand still"), resumes: ids => big(nodes(ids)) + s(ids, "goes on", "go on"),
@@ -27,7 +30,7 @@ const StoryWords = (() => {
       asks: (id, leader) => "Node " + id + " asks node " + leader + " for the lead", stable: "It has run for a while without trouble.", given: id => "Node " + id + " handed it the lead.",
       stuck: id => "Node " + id + " cannot pass on the election message", noWay: ids => big(nodes(ids)) + s(ids, "does", "do") + " not answer, and it knows no other way. So nobody can win.",
       notAgain: "Now the election message could pass, but no node sends it again.", noOther: "The election message got lost, and no node sent another.",
-      holds: id => "Node " + id + " has a majority, but waits", until: id => "The lease of node " + id + " is not over yet.",
+      holds: id => "Node " + id + " waits before it asks for votes", until: id => "The lease of node " + id + " may not be over yet.", untilOwn: "Its own earlier lease may not be over yet.",
       quarantine: "After a restart it waits until any earlier lease is over.",
       causes: {"connection-closed": (ids, id) => (ids.length > 1 ? "Their connections" : "Its connection") + " to node " + id + (ids.length > 1 ? " are" : " is") + " closed.", silent: (ids, id) => (ids.length > 1 ? "They have" : "It has") + " heard nothing from node " + id + " for too long.",
         several: (ids, id) => "Some see a closed connection to node " + id + ", others hear nothing from it."},
@@ -58,6 +61,9 @@ const StoryWords = (() => {
     },
     pt: {
       begin: n => n + (n === 1 ? " nó é iniciado" : " nós são iniciados"), nobodyYet: "Nenhum deles lidera ainda.",
+      beginWithDatabase: n => n + (n === 1 ? " servidor" : " servidores") + " e um banco de dados são iniciados",
+      database: {crashes: ["O banco de dados cai", "Até ele voltar, ninguém renova nem toma a linha."], starts: ["O banco de dados é iniciado"], pauses: ["O banco de dados fica pausado", "Até ele continuar, ninguém renova nem toma a linha."], resumes: ["O banco de dados continua"]},
+      row: (id, term) => "linha: nó " + id + ", mandato " + term, rowLeft: time => "falta " + time, rowExpired: "concessão vencida", rowEmpty: "linha: vazia",
       crashes: ids => big(nos(ids)) + s(ids, "cai", "caem"), stops: ids => big(nos(ids)) + s(ids, "para", "param"), led: id => "O nó " + id + " era o líder.",
       starts: ids => big(nos(ids)) + s(ids, "é iniciado", "são iniciados"), restarts: ids => big(nos(ids)) + s(ids, "reinicia", "reiniciam"),
       pauses: ids => big(nos(ids)) + s(ids, "fica pausado", "ficam pausados"), resumes: ids => big(nos(ids)) + s(ids, "continua", "continuam"),
@@ -77,7 +83,7 @@ const StoryWords = (() => {
       asks: (id, leader) => "O nó " + id + " pede a liderança ao nó " + leader, stable: "Ele está estável há um tempo.", given: id => "O nó " + id + " lhe passou a liderança.",
       stuck: id => "O nó " + id + " não consegue passar adiante a mensagem de eleição", noWay: ids => big(nos(ids)) + s(ids, "não responde", "não respondem") + ", e ele não conhece outro caminho. Assim ninguém pode vencer.",
       notAgain: "Agora a mensagem de eleição passaria, mas nenhum nó a envia de novo.", noOther: "A mensagem de eleição se perdeu, e nenhum nó enviou outra.",
-      holds: id => "O nó " + id + " tem a maioria, mas espera", until: id => "A concessão do nó " + id + " ainda não acabou.",
+      holds: id => "O nó " + id + " espera antes de pedir votos", until: id => "A concessão do nó " + id + " pode ainda não ter acabado.", untilOwn: "A concessão anterior dele pode ainda não ter acabado.",
       quarantine: "Depois de reiniciar, ele espera o fim de qualquer concessão anterior.",
       causes: {"connection-closed": (ids, id) => (ids.length > 1 ? "As conexões deles" : "A conexão dele") + " com o nó " + id + (ids.length > 1 ? " foram fechadas." : " foi fechada."), silent: (ids, id) => (ids.length > 1 ? "Há tempo demais não ouvem" : "Há tempo demais não ouve") + " nada do nó " + id + ".",
         several: (ids, id) => "Alguns veem fechada a conexão com o nó " + id + ", outros não o ouvem mais."},

@@ -21,8 +21,8 @@ class Story {
   static ANSWERS = new Set(["OK", "AREYOUTHERE-REPLY"]);
   static ANNOUNCES = new Set(["COORDINATOR", "ELECTED", "NEWCOORDINATOR"]);
 
-  /** Returns the captions of a trace, in the language of the page. */
-  static of(trace) { return trace.size === 0 ? [] : new Story(trace).tell(); }
+  /** Returns the captions of a trace, in the language of the page. With `all`, none is left out to keep them few. */
+  static of(trace, all = false) { return trace.size === 0 ? [] : new Story(trace).tell(all); }
 
   constructor(trace) {
     const {algorithm, safety, system} = trace.head;
@@ -34,6 +34,7 @@ class Story {
     this.highest = ["bully", "ring"].includes(algorithm) && !this.hasPriorities(); // whether the node with the highest number should lead
     this.majority = ["raft-like", "view-change"].includes(algorithm) || ["bully", "ring", "random"].includes(algorithm) && safety !== "classic";
     this.database = algorithm === "database";
+    this.store = this.database && trace.head.origin === "simulation" ? trace.nodes.length - 1 : -1; // the lane of the database
     this.captions = [];
     this.leading = new Set(); // lanes
     this.paused = new Set();
@@ -47,17 +48,18 @@ class Story {
     this.giver = null; // the node that hands over the lead: {id, at}
   }
 
-  tell() {
+  tell(all) {
     const {trace, say} = this;
     const late = trace.gaps.filter(gap => gap.from === 0 && gap.what === "down");
     late.forEach(gap => this.down.add(gap.lane));
     const running = trace.nodes.length - late.filter(gap => !this.isInitial(gap.to)).length;
     const observers = trace.nodes.filter(id => !this.voters.includes(id));
     const led = trace.roles.some(list => list.length && list[0].role === "leader");
-    if (!led) this.add("start", 0, [], 7, say.begin(running), this.elects ? [say.nobodyYet, observers.length ? say.observe(observers) : ""].join(" ").trim() : "");
+    if (!led) this.add("start", 0, [], 7, this.store < 0 || this.down.has(this.store) ? say.begin(running) : say.beginWithDatabase(running - 1), this.elects ? [say.nobodyYet, observers.length ? say.observe(observers) : ""].join(" ").trim() : "");
     for (const moment of this.moments()) this[moment.what](moment);
     if (trace.end && !Words.counted) this.end();
-    return this.shorten().map(({index, at, nodes, kind, text, why}) => ({index, at, nodes, kind, text, why}));
+    const kept = all ? this.captions.sort((a, b) => a.index - b.index) : this.shorten();
+    return kept.map(({index, at, nodes, kind, text, why, until}) => ({index, at, nodes, kind, text, why, until}));
   }
 
   /** Whether a node that starts at event i belongs to the initial nodes. */
@@ -152,11 +154,18 @@ class Story {
     }
   }
 
+  /** Adds a caption if this happened to the database, and returns whether it did. */
+  tellsOfDatabase(kind, {i, lane}, what) {
+    if (lane === this.store) this.add(kind, i, [this.id(lane)], 4, ...this.say.database[what]);
+    return lane === this.store;
+  }
+
   crash(moment) {
     const led = this.leading.delete(moment.lane);
     this.down.add(moment.lane);
     this.paused.delete(moment.lane);
     this.lapsed.delete(moment.lane);
+    if (this.tellsOfDatabase("down", moment, "crashes")) return;
     const {origin} = this.trace.head, real = origin === "nodes" || origin === "node"; // of a real node only its silence is known, not a crash
     this.together("down", moment, led ? 4 : 2, real ? this.say.stops : this.say.crashes, led ? this.say.led(this.id(moment.lane)) : "");
   }
@@ -164,6 +173,7 @@ class Story {
   start(moment) {
     this.down.delete(moment.lane);
     if (moment.first && this.isInitial(moment.i)) return; // the first caption includes it
+    if (this.tellsOfDatabase("up", moment, "starts")) return;
     this.together("up", moment, 2, moment.first ? this.say.starts : this.say.restarts, this.whyNotLeader(moment) || this.whyStillStuck(moment));
   }
 
@@ -187,12 +197,14 @@ class Story {
   pause(moment) {
     const led = this.leading.has(moment.lane);
     this.paused.add(moment.lane);
+    if (this.tellsOfDatabase("down", moment, "pauses")) return;
     this.together("down", moment, led ? 4 : 2, this.say.pauses, led ? this.say.led(this.id(moment.lane)) : "");
   }
 
   resume(moment) {
     const others = this.activeLeaders();
     this.paused.delete(moment.lane);
+    if (this.tellsOfDatabase("up", moment, "resumes")) return;
     if (this.leading.has(moment.lane) && others.length) {
       const ids = this.ids([moment.lane, ...others]);
       this.add("two-leaders", moment.i, ids, 5, this.say.wakes(this.id(moment.lane)), this.say.allLead(ids));
@@ -247,9 +259,12 @@ class Story {
     this.add("stuck", i, [this.id(lane)], 4, this.say.stuck(this.id(lane)), this.say.noWay(tried));
   }
 
+  /** A candidate waits for the end of an earlier lease. It has asked nobody for a vote yet. */
   hold({i, lane, why}) {
-    const last = this.captions[this.captions.length - 1];
-    if (Number(why.remainingMillis) >= 100 && last.kind !== "holds") this.add("holds", i, [this.id(lane)], 1, this.say.holds(this.id(lane)), why.barrier === "quarantine" ? this.say.quarantine : this.say.until(Number(why.barrier.slice(1))));
+    const {say} = this, id = this.id(lane), holder = Number(why.barrier.slice(1)), millis = Number(why.remainingMillis);
+    if (millis < 100 || this.captions.at(-1)?.kind === "holds" || this.leading.has(lane)) return;
+    this.add("holds", i, [id], 1, say.holds(id), why.barrier === "quarantine" ? say.quarantine : holder === id ? say.untilOwn : say.until(holder));
+    this.captions.at(-1).until = this.trace.at[i] + millis * 1e6;
   }
 
   /** A node knows other voters. The leader that changed them gets a caption, and a node whose vote came from a change that is void. */
@@ -275,7 +290,7 @@ class Story {
 
   seek(moment) {
     const t = this.trace, still = id => t.role(t.laneOf.get(id), moment.i).role === "seeking"; // the others may have found a leader since
-    if (this.down.has(moment.lane) || !this.known[moment.lane].includes(this.id(moment.lane))) return; // the leader does not count on a node without a vote
+    if (moment.lane === this.store || this.down.has(moment.lane) || !this.known[moment.lane].includes(this.id(moment.lane))) return; // the leader does not count on a node without a vote
     const [, reason] = /LeaderChanged\[leader=null,[^\]]*reason=([\w-]+)/.exec(t.lines[moment.i]) || [];
     this.causes.set(this.id(moment.lane), {reason, leader: t.role(moment.lane, moment.i - 1).leader});
     this.together("silent", moment, 1, this.say.silent, ids => this.cause(ids), 1e9, still);
@@ -338,7 +353,7 @@ class Story {
     const t = this.trace, ids = this.ids([...this.leading]), i = t.size - 1;
     if (!this.elects) return;
     if (ids.length !== 1) { this.add("end", i, ids, 7, ids.length ? this.say.endMany(ids) : this.say.endNobody, ids.length ? "" : this.missingMajority() || (this.stuck && this.staysCalm(this.stuck.i) ? this.say.noOther : "")); return; }
-    const strangers = t.nodes.filter((id, lane) => id !== ids[0] && !this.down.has(lane) && !(t.role(lane, i) && t.role(lane, i).leader === ids[0]));
+    const strangers = t.nodes.filter((id, lane) => id !== ids[0] && lane !== this.store && !this.down.has(lane) && !(t.role(lane, i) && t.role(lane, i).leader === ids[0]));
     this.add("end", i, ids, 7, this.say.end(ids[0]), strangers.length ? this.say.notFollowing(strangers) : this.say.allFollow);
   }
 

@@ -10,7 +10,7 @@ class Thoughts {
   /** The words for each algorithm; others have the common ones, and a kernel of one's own has its own. */
   static FAMILIES = {"list-ring": "ring", "chang-roberts-starters": "chang-roberts", "le-lann": "numbers", "hirschberg-sinclair": "numbers", "dkr": "numbers", "peterson": "numbers", "peterson-alternating": "numbers",
     "franklin": "numbers", "itai-rodeh": "drawn", "itai-rodeh-synchronous": "drawn"};
-  static DECISIVE = new Set(["waits-for-barrier", "promised", "ring-broken", "asks-for-the-lead"]);
+  static DECISIVE = new Set(["waits-for-barrier", "promised", "promised-itself", "quarantine", "ring-broken", "asks-for-the-lead"]);
   /** Messages that some algorithms send all the time. */
   static ROUTINE = new Set(["invitation AREYOUTHERE", "invitation THERE-YES", "invitation AREYOUCOORDINATOR", "invitation COORDINATOR-YES", "bully-1982 AREYOUNORMAL", "bully-1982 AREYOUNORMAL-REPLY", "database ROW"]);
   static SAME = {"TWO": "ONE", "FIRST": "ONE", "SECOND": "ONE"};
@@ -55,10 +55,22 @@ class Thoughts {
   /** Returns the thought for an explanation. What a kernel of one's own explains is shown as it is. */
   reason(why, id) {
     const {reasons} = ThoughtWords, values = {...why};
-    const key = why.barrier && why.remainingMillis && why.key !== "waits-for-barrier" ? (why.barrier === "n" + id ? "promised-itself" : "promised") : why.key !== "pre-check-no" ? why.key : why.leader && why.leader !== "null" ? (why.leader === "n" + id ? "leads-already" : "hears-a-leader") : "listening";
+    const key = Thoughts.keyOf(why, "n" + id);
     const words = Explained.own(reasons, key);
     if (words) return {weight: Thoughts.DECISIVE.has(key) ? 4 : 3, words, values, left: why.remainingMillis && Number(why.remainingMillis)};
     return Explained.own(Explained.sentences, why.key) || /^ignored-/.test(why.key) ? {weight: 0} : {weight: 3, why};
+  }
+
+  /** Returns the key of the words for an explanation of node `self`: some explanations have several causes. */
+  static keyOf(why, self) {
+    if (why.barrier && why.remainingMillis) {
+      if (why.barrier === "quarantine") return "quarantine";
+      if (why.barrier === self) return "promised-itself";
+      return why.key === "waits-for-barrier" ? why.key : "promised";
+    }
+    if (why.key !== "pre-check-no") return why.key;
+    if (why.leader && why.leader !== "null") return why.leader === self ? "leads-already" : "hears-a-leader";
+    return String(why.listening) === "true" ? "listening" : "declines";
   }
 
   /** Returns what a message says: {words: [says, then, heard], values}; null if the words for it are not known. */
@@ -84,14 +96,22 @@ class Thoughts {
   at(time, nodes, usual) {
     const found = [];
     for (const node of nodes) {
-      if (!node.up || node.paused) continue;
+      if (!node.up || node.paused || node.database) continue;
       const course = this.courses.get(node.id) || [], now = course[Film.last(course, time)];
       const left = now && now.left && now.left - (time - now.at), waits = now && !(now.says && !now.words[0].endsWith("?")); // who asks, waits for an answer
       const fresh = now && now.weight && time - now.at < (waits ? Math.max(Thoughts.LASTS, 8 * usual) : 3 * usual) && !(left <= 0);
-      if (fresh) found.push({id: node.id, weight: now.weight, at: now.at, text: Thoughts.text(now, left)});
+      if (fresh && Thoughts.stillTrue(now, node)) found.push({id: node.id, weight: now.weight, at: now.at, text: Thoughts.text(now, left)});
       else if (node.follows) found.push(this.missing(node, time, usual));
     }
     return found.filter(each => each).sort((a, b) => b.weight - a.weight || b.at - a.at || a.id - b.id).slice(0, Thoughts.MOST);
+  }
+
+  /** Whether a thought about the node's own role fits the role that it has now. */
+  static stillTrue({words, values}, node) {
+    const {reasons} = ThoughtWords;
+    if (words === reasons["leads-already"] || words === reasons["keeps-the-lead"]) return node.leads;
+    if (words === reasons["hears-a-leader"]) return values.leader === "n" + node.follows;
+    return !(node.leads && ["waits-for-barrier", "promised-itself", "quarantine", "listening"].some(key => words === reasons[key]));
   }
 
   /** Returns the thought of a node that follows a leader and has missed at least one heartbeat. */

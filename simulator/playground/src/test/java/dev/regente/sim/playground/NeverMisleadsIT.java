@@ -1,0 +1,142 @@
+package dev.regente.sim.playground;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.files.BundledScenarios;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Random;
+import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.openqa.selenium.Keys;
+
+/** Whatever a visitor does, the playground answers, says what is true, and fits the screen. */
+class NeverMisleadsIT extends PlaygroundFixture {
+    private void openWithRandomVisitor() throws IOException {
+        open(page());
+        pause();
+        try (InputStream script = NeverMisleadsIT.class.getResourceAsStream("/random-visitor.js")) {
+            browser.script(new String(script.readAllBytes(), StandardCharsets.UTF_8));
+        }
+    }
+
+    /** A hang ends at the browser's limit for scripts. {@code -Dregente.seed=N} presses other controls. */
+    @Test
+    void randomControlsBreakNoScenario() throws IOException {
+        int presses = Boolean.getBoolean("regente.long") ? 40 : 8;
+        Random seeds = new Random(Long.getLong("regente.seed", 1));
+        browser.viewport(700, 560); // a small picture is drawn faster
+        openWithRandomVisitor();
+        SoftAssertions all = new SoftAssertions();
+        for (String name : BundledScenarios.names()) {
+            all.assertThat(visit(name, seeds, presses)).as(name).isEmpty();
+        }
+        all.assertThat(visit("", seeds, 5 * presses)).as("the first cluster").isEmpty();
+        all.assertAll();
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    private List<?> visit(String name, Random seeds, int presses) {
+        return (List<?>)
+                browser.ask("randomVisitor.visit('%s', %d, %d)".formatted(name, 1 + seeds.nextInt(1 << 30), presses));
+    }
+
+    @Test
+    void nextAtEndOfScenarioStaysThere() {
+        open(page());
+        scenario("a-partition-makes-two-leaders");
+        showAt("page.run.film.end");
+        browser.press(Keys.PAGE_DOWN, Keys.PAGE_DOWN, Keys.PAGE_DOWN);
+        browser.awaitText("#said", "The run is over.");
+        assertThat(browser.ask("playground.time === playground.page.run.film.end"))
+                .isEqualTo(true);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        leave 5; leave 1; crash 4
+        leave 2; crash 5; join 2; restart 5
+        crash 5; crash 4; crash 3; restart 3; restart 5; pause 5
+        """)
+    void captionsAndThoughtsAreTrueAtEachMoment(String actions) throws IOException {
+        openWithRandomVisitor();
+        for (String action : actions.split("; ")) {
+            String[] words = action.split(" ");
+            browser.ask("playground.page.actions.change('kill', [{do: '%s', what: %s}])".formatted(words[0], words[1]));
+            computeAhead(2500);
+            assertThat((List<?>) browser.ask("randomVisitor.readOn()")).as(action).isEmpty();
+            assertThat(browser.text("#said")).isEmpty();
+            showAt("page.run.film.end");
+        }
+    }
+
+    @Test
+    void databaseShowsItsRowAndLeasesAndTimeoutsShrink() {
+        browser.viewport(1280, 720);
+        open(page());
+        scenario("two-servers-and-a-database");
+        String arc = "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
+        showAt("2950");
+        assertThat(browser.text("#rule")).contains("row", "No votes").doesNotContain("majority");
+        assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n0.\\d s left");
+        assertThat(browser.number(arc.formatted(1))).as("the follower's timeout").isBetween(50L, 99L);
+        long lease = browser.number(arc.formatted(0));
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        browser.picture("database");
+        showAt("3500");
+        assertThat(browser.number(arc.formatted(0))).as("the dead leader's lease").isBetween(101L, lease - 40);
+        browser.picture("database-waits");
+        showAt("4500");
+        assertThat(browser.text("[data-node='3']")).contains("row: node 2, term 2");
+        showAt("13100");
+        assertThat(browser.text("#why")).contains("The database crashes");
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    /** The elements that leave the window sideways, or on a desktop at all, and texts in a column of a few letters. */
+    private Object misplaced() {
+        return browser.ask("[...document.querySelectorAll('header h1, nav button, #theatre p, #stage [data-node] *, #choices,"
+                + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
+                + " const box = each.getBoundingClientRect(), letters = each.textContent.length;"
+                + " return box.height > 0 && (box.left < 0 || box.right > innerWidth + 1 || box.top < 0 && !scrollY"
+                + " || innerWidth > 700 && box.bottom > innerHeight + 1 || letters > 8 && box.width < 60 && box.height > 40);"
+                + " }).map(each => each.id || each.textContent)");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"en, desktop", "pt, desktop", "en, phone", "pt, phone"})
+    void everythingFitsTheScreen(String language, String device) {
+        if (device.equals("phone")) {
+            browser.phone();
+        } else {
+            browser.viewport(1280, 720);
+        }
+        String name = device + "-" + language;
+        open(page() + "?lang=" + language);
+        pause();
+        browser.awaitText("#purpose", language.equals("en") ? "elects a leader so that" : "elege um líder para que");
+        assertThat(List.of("#purpose", "#play")).allMatch(browser::inWindow);
+        assertThat(misplaced()).isEqualTo(List.of());
+        browser.picture("first-" + name);
+
+        challenge("two-leaders", ":");
+        browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
+        browser.ask("playground.page.actions.cut([[1, 2]])");
+        browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
+        browser.ask("playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
+        assertThat(misplaced()).isEqualTo(List.of());
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        browser.picture("challenge-" + name);
+
+        scenario("two-changes-of-members-elect-two-leaders");
+        showAt("4500");
+        browser.click("[data-node='3']");
+        assertThat(misplaced()).isEqualTo(List.of());
+        assertThat(browser.tooWide()).isFalse();
+        browser.picture("menu-" + name);
+    }
+}

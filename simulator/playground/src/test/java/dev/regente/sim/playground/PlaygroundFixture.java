@@ -1,0 +1,120 @@
+package dev.regente.sim.playground;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.page.Browser;
+import dev.regente.sim.cli.SimCommand;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A new visitor of the playground for each test, and what visitors do. */
+@Tag("browser")
+abstract class PlaygroundFixture {
+    @TempDir
+    static Path folder;
+
+    Browser browser;
+
+    @BeforeEach
+    void visit() {
+        browser = Browser.newVisitor("en");
+        browser.screen(1440, 900);
+    }
+
+    /** The browser cannot clear the storage of files, in which the page keeps its language. */
+    @AfterEach
+    void forget() {
+        browser.script("if (location.protocol === 'file:') localStorage.clear()");
+    }
+
+    /** The file that {@code sim playground} writes, made once. */
+    static String page() {
+        Path file = folder.resolve("playground.html");
+        if (!Files.exists(file)) {
+            assertThat(SimCommand.commandLine().execute("playground", "--out", file.toString()))
+                    .isZero();
+        }
+        return file.toUri().toString();
+    }
+
+    void open(String url) {
+        browser.open(url);
+        browser.await("!!window.playground && (playground.ready || !!playground.failed)");
+        assertThat(browser.ask("playground.failed || null")).isNull();
+    }
+
+    /** Sets an option at the top of the page. */
+    void setOption(String name, String value) {
+        browser.script(
+                "arguments[0].value = arguments[1]; arguments[0].dispatchEvent(new Event('change', {bubbles: true}))",
+                browser.find("#setup [name=" + name + "]"),
+                value);
+    }
+
+    /** Pauses the picture, so that nothing moves before it is clicked. */
+    void pause() {
+        browser.ask("playground.page.play(false)");
+    }
+
+    /** Clicks a button of the open panel, and waits until the run has changed. */
+    void choose(String text) {
+        assertThat(browser.ask("(button => !button ? document.getElementById('choices').innerText : !button.click())("
+                        + "[...document.querySelectorAll('#choices button')].find(each => each.textContent === '" + text
+                        + "'))"))
+                .isEqualTo(true);
+        browser.await("!playground.page.changing");
+    }
+
+    /** Returns the nodes that this element covers. */
+    String nodesBehind(String css) {
+        return (String) browser.ask("(box => [...document.querySelectorAll('#stage [data-node]')].filter(node => {"
+                + " const each = node.getBoundingClientRect(); return Math.min(each.right, box.right) > Math.max(each.left, box.left)"
+                + " && Math.min(each.bottom, box.bottom) > Math.max(each.top, box.top); }).map(node => node.dataset.node).join())"
+                + "(document.querySelector('" + css + "').getBoundingClientRect())");
+    }
+
+    /** Waits until the story of the whole run contains this text. */
+    void awaitWholeStory(String text) {
+        browser.await("(playground.page.seek(playground.page.run.film.end),"
+                + " document.getElementById('story').innerText.includes('" + text + "'))");
+    }
+
+    void playUntil(String expression) {
+        playUntil(expression, 4);
+    }
+
+    void playUntil(String expression, int speed) {
+        browser.ask("playground.page.speed = " + speed);
+        browser.ask("playground.page.play(true)");
+        browser.await(expression);
+        pause();
+    }
+
+    /** Opens a challenge, and waits until it shows its task. */
+    void challenge(String name, String task) {
+        scenario(name);
+        browser.awaitText("#tries", task);
+    }
+
+    /** Opens a scenario of the dialog, and waits until it is computed. */
+    void scenario(String name) {
+        browser.click("[data-do='scenarios']");
+        browser.click("[data-name='" + name + "']");
+        browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
+    }
+
+    /** Shows a moment that has been computed. */
+    void showAt(String time) {
+        browser.ask("(page => { page.play(false); page.time = " + time + "; page.tell(); page.show(); })(playground.page)");
+    }
+
+    /** Computes the run up to this many milliseconds after the moment shown. */
+    void computeAhead(int millis) {
+        browser.await("(page => page.run.film.end > page.time + " + millis
+                + " || page.run.course.over || page.run.ahead(page.run.film.end).then(() => false))(playground.page)");
+    }
+}

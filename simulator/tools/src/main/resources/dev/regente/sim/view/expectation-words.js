@@ -1,0 +1,68 @@
+/** Says an expectation of a scenario in words, for the reader of a challenge. */
+const ExpectationWords = {
+  /** Properties, in English and Portuguese. One that takes a node or none has two entries. */
+  properties: {
+    "leads 1": ["node {0} leads", "o nó {0} lidera"],
+    "follows 2": ["node {0} follows node {1}", "o nó {0} segue o nó {1}"],
+    "disagree 4": ["node {0} follows {1} while node {2} follows {3}", "o nó {0} segue o {1} enquanto o nó {2} segue o {3}"],
+    "leaderless 1": ["node {0} knows no leader", "o nó {0} não conhece líder"],
+    "up 1": ["node {0} runs", "o nó {0} está em execução"],
+    "agreed-leader 0": ["all follow one leader", "todos seguem um líder"],
+    "agreed-leader 1": ["all follow node {0}", "todos seguem o nó {0}"],
+    "no-leader 0": ["nobody leads", "ninguém lidera"],
+    "two-self-styled-leaders 0": ["two nodes lead at once", "dois nós lideram ao mesmo tempo"],
+    "conflicting-views 0": ["nodes follow different leaders", "os nós seguem líderes diferentes"],
+    "one-view 0": ["no two nodes follow different leaders", "nenhum nó segue outro líder que os demais"],
+    "dead-leader-followed 0": ["a node follows a dead leader", "um nó segue um líder caído"],
+    "lead-without-term 0": ["a node leads without a term", "um nó lidera sem mandato"],
+    "lead-without-end 0": ["a node leads without a lease", "um nó lidera sem concessão"],
+    "suspects 2": ["node {0} suspects node {1}", "o nó {0} suspeita do nó {1}"],
+    "suspicions 2": ["node {0} has been suspected {1} times", "o nó {0} foi suspeito {1} vezes"],
+    "leader-changes 1": ["the leader has changed {0} times", "o líder mudou {0} vezes"],
+    "messages 2": ["{1} messages of the type {0} have been sent", "foram enviadas {1} mensagens do tipo {0}"],
+    "elected 0": ["a node wins", "um nó vence"], "elected 1": ["node {0} wins", "o nó {0} vence"],
+    "revoked 0": ["a leader steps down", "um líder deixa de liderar"], "revoked 1": ["node {0} steps down", "o nó {0} deixa de liderar"],
+    "suspected 0": ["a node is suspected", "um nó fica sob suspeita"], "suspected 1": ["node {0} is suspected", "o nó {0} fica sob suspeita"],
+    "trusted 0": ["a node is heard again", "um nó volta a ser ouvido"], "trusted 1": ["node {0} is heard again", "o nó {0} volta a ser ouvido"],
+    "crashed 0": ["a node is killed", "um nó é derrubado"], "crashed 1": ["node {0} is killed", "o nó {0} é derrubado"],
+    "started 0": ["a node starts", "um nó é iniciado"], "started 1": ["node {0} starts", "o nó {0} é iniciado"],
+    "sent 1": ["{0} is sent", "{0} é enviada"], "sent 2": ["{0} is sent ({1})", "{0} é enviada ({1})"],
+    "received 1": ["{0} arrives", "{0} chega"], "received 2": ["{0} arrives ({1})", "{0} chega ({1})"],
+    "stale-write-accepted 0": ["a late write of an old leader is accepted", "uma gravação atrasada de um líder antigo é aceita"],
+    "stale-write-refused 0": ["a late write of an old leader is refused", "uma gravação atrasada de um líder antigo é recusada"],
+    "no-stale-writes 0": ["no late write of an old leader is accepted", "nenhuma gravação atrasada de um líder antigo é aceita"],
+    "one-leader-at-a-time 0": ["at most one node leads", "no máximo um nó lidera"],
+    "one-leader-per-term 0": ["each term has one leader", "cada mandato tem um só líder"],
+    "tokens-only-grow 0": ["tokens only grow", "os tokens só crescem"],
+  },
+  other: ["the condition “{0}” holds", "vale a condição “{0}”"],
+  not: ["it is not so that {0}", "não é verdade que {0}"],
+
+  /** The forms of an expectation, and what it means that one is not met. `p` and `q` are properties. */
+  forms: [
+    [/^always not (?<p>.+)$/, "{p}, which is not allowed", "{p}, o que não é permitido"],
+    [/^always (?<p>.+)$/, "it is not always so that {p}", "nem sempre {p}"],
+    [/^sometimes (?<p>.+)$/, "it never happens that {p}", "em nenhum momento {p}"],
+    [/^eventually (?<p>.+) within (?<time>\S+) after the last fault$/, "it takes more than {time} after the last fault until {p}", "passam mais de {time} desde a última falha sem que isto aconteça: {p}"],
+    [/^(?<p>.+) leads to (?<q>.+) within (?<time>\S+)$/, "after {p}, it takes more than {time} until {q}", "depois que {p}, passam mais de {time} sem que isto aconteça: {q}"],
+    [/^leader at (?<time>\S+): nobody$/, "at {time} a node still leads", "aos {time} um nó ainda lidera"],
+    [/^leader at (?<time>\S+): (?<node>\d+)$/, "at {time} node {node} is not the one leader", "aos {time} o nó {node} não é o único líder"],
+    [/^at (?<time>\S+): (?<p>.+)$/, "at {time} it is not so that {p}", "aos {time} não é verdade que {p}"],
+  ],
+
+  property(text = "") {
+    const [, not, name = text, list = ""] = /^(not )?([\w-]+)(?:\((.*)\))?$/.exec(text) || [], values = list.replace("->", "→").split(" ").filter(each => each);
+    const known = Explained.own(ExpectationWords.properties, name + " " + values.length);
+    const said = known ? Thoughts.say(known, values) : Thoughts.say(ExpectationWords.other, [[name, ...values].join(" ").replaceAll("-", " ")]);
+    return not ? Thoughts.say(ExpectationWords.not, [said]) : said;
+  },
+
+  /** Says what is wrong if the expectation with this text of the simulator is not met. */
+  missed(text) {
+    for (const [form, ...words] of ExpectationWords.forms) {
+      const found = form.exec(text)?.groups;
+      if (found) return Thoughts.say(words, {...found, p: ExpectationWords.property(found.p), q: ExpectationWords.property(found.q), time: found.time?.replace(/(?<=\d)(?=[a-z])/, " ")});
+    }
+    return "";
+  },
+};
