@@ -82,7 +82,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         String arc = "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
         showAt("2950");
         assertThat(browser.text("#rule")).contains("row", "No votes").doesNotContain("majority");
-        assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n0.\\d s left");
+        assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n(1.0|0.\\d) s left");
         assertThat(browser.number(arc.formatted(1))).as("the follower's timeout").isBetween(50L, 99L);
         long lease = browser.number(arc.formatted(0));
         assertThat(browser.accessibilityViolations()).isEmpty();

@@ -145,7 +145,7 @@ class Timeline {
     button.title = Words.get("playground").goThere;
     button.style.top = top + "px";
     button.style.height = Timeline.OLD + "px";
-    if (x > this.w * 0.7) button.style.right = this.w - x + 6 + "px"; else button.style.left = end + 6 + "px";
+    if (x > this.w * 0.7) button.style.right = this.w - x + 6 + "px"; else button.style.left = Math.min(end + 6, this.w - 110) + "px";
     button.addEventListener("click", () => this.onReturn(course));
     this.returns.append(button);
   }
