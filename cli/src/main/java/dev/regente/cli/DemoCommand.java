@@ -42,7 +42,7 @@ public final class DemoCommand implements Callable<Integer> {
 
     @Option(
             names = "--auto",
-            description = "Play by itself: sell, kill, restart, check every sale; exit status 0 only if none was lost.")
+            description = "Run unattended: sell, kill, restart, check every sale; exit status 0 only if none was lost.")
     private boolean auto;
 
     @Option(
@@ -66,7 +66,7 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(
             names = "--no-rehearsal",
             description =
-                    "Start the servers without their dry run: they are ready sooner, and their first answers are slow.")
+                    "Start the servers without the JVM warm-up: they are ready sooner, and their first answers are slow.")
     private boolean unrehearsed;
 
     @Option(names = "--lang", paramLabel = "pt|en", description = "Language of the menus; by default the system's.")

@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "key",
         mixinStandardHelpOptions = true,
-        description = "Makes the shared key of a cluster; copy the file to all nodes and give it to each with --key.",
+        description = "Creates the shared key of a cluster; copy the file to all nodes and give it to each with --key.",
         footer = {
             "",
             "To change the key of a running cluster: add a key with --add and copy the file to all nodes; once all have it,",
@@ -27,7 +27,7 @@ public final class KeyCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;
 
-    @Parameters(paramLabel = "FILE", description = "The file to make; only you will be able to read it.")
+    @Parameters(paramLabel = "FILE", description = "The file to create; only you will be able to read it.")
     Path file;
 
     @Option(names = "--add", description = "Put a new key before those that the file has.")

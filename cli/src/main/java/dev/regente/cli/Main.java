@@ -27,7 +27,7 @@ public final class Main {
 
     static final List<Command> COMMANDS = List.of(
             new Command("demo", "dev.regente.cli.DemoCommand", "a whole cluster on this machine, with failures"),
-            new Command("node", "dev.regente.cli.NodeCommand", "a bare election node"),
+            new Command("node", "dev.regente.cli.NodeCommand", "a node of a leader election, without an application"),
             new Command("run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
             new Command("key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"),
             new Command("server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),

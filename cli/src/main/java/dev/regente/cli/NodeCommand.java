@@ -35,7 +35,8 @@ import picocli.CommandLine.Spec;
         name = "node",
         mixinStandardHelpOptions = true,
         sortOptions = false,
-        description = "A bare election node. Prints what happens to it, one event a line, until it is stopped.",
+        description =
+                "A node of a leader election, without an application. Prints what happens to it, one event a line, until it is stopped.",
         footer = {
             "",
             "Example, on one machine:",
@@ -62,15 +63,15 @@ public final class NodeCommand implements Callable<Integer> {
             paramLabel = "replace",
             description = {
                 "replace: this node's disk is lost for good, and an empty --data takes its place. All other",
-                "voters must run and answer. Ends when that is done; start the node after it."
+                "voters must run and answer. Exits when that is done; start the node after it."
             })
     String action;
 
     @Option(
             names = "--force",
             description = {
-                "With replace: let a majority's answers do. If only the missing nodes know of a term that the",
-                "lost disk promised, two nodes may then hold one token."
+                "With replace: accept the answers of a majority. If only the missing nodes know of a term that the",
+                "lost disk voted in, two nodes may then hold one token."
             })
     boolean force;
 
@@ -84,7 +85,8 @@ public final class NodeCommand implements Callable<Integer> {
             names = "--preemption",
             defaultValue = "sticky",
             converter = PreemptionConverter.class,
-            description = "What a node of higher rank does: sticky, manual or after-stable:TIME (sticky).")
+            description =
+                    "What the preferred leader does when it returns: sticky, manual or after-stable:TIME (sticky).")
     Preemption preemption;
 
     @Option(names = "--events", defaultValue = "text", description = "How to print events: json or text (text).")

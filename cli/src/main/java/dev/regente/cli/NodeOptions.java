@@ -42,14 +42,14 @@ final class NodeOptions {
     @Option(
             names = "--cluster",
             defaultValue = "regente",
-            description = "Its name; nodes of others are refused (regente).")
+            description = "The name of the cluster; nodes of other clusters are refused (regente).")
     String cluster;
 
     @Option(
             names = "--algorithm",
             defaultValue = "bully",
             converter = AlgorithmConverter.class,
-            description = "Who is nominated: bully or ring (bully).")
+            description = "The election algorithm: bully or ring (bully).")
     private Algorithm algorithm;
 
     @Mixin
@@ -71,7 +71,7 @@ final class NodeOptions {
     @Option(names = "--data", paramLabel = "DIR", description = "Directory for this node's votes.")
     Path data;
 
-    @Option(names = "--volatile", description = "Keep nothing: a restarted node may break its promises.")
+    @Option(names = "--volatile", description = "Store no votes: after restarts a token may be given twice.")
     private boolean volatileData;
 
     @Option(names = "--bind", paramLabel = "HOST:PORT", description = "Where to listen, if not as --peers says.")

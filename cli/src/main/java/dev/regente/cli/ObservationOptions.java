@@ -46,7 +46,7 @@ final class ObservationOptions {
     @Option(
             names = "--jfr",
             description = {
-                "Also tell the JDK's flight recorder; started by",
+                "Also send events to the JDK's flight recorder; start it with",
                 "REGENTE_JAVA_OPTS=-XX:StartFlightRecording=filename=node.jfr."
             })
     boolean jfr;
@@ -55,7 +55,7 @@ final class ObservationOptions {
             names = "--trace",
             paramLabel = "FILE",
             description = {
-                "Also write every event of the election, with what came of it, to this file, in at most 3 files of",
+                "Also write every event of the election, with its effects, to this file, in at most 3 files of",
                 "20 MB; regente sim view shows those of all nodes together."
             })
     Path trace;

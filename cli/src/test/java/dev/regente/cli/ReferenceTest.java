@@ -77,7 +77,9 @@ class ReferenceTest {
             StringBuilder rows = new StringBuilder();
             List<String> repeated = new ArrayList<>();
             for (ArgSpec argument : command.getCommandSpec().args()) {
-                if (argument.hidden() || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
+                if (argument.hidden()
+                        || argument.inherited()
+                        || (argument instanceof OptionSpec it && (it.usageHelp() || it.versionHelp()))) {
                     continue;
                 }
                 String row = "| " + label(argument) + " | " + prose(String.join(" ", argument.description())) + " |\n";

@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench elections}: many named elections on the same nodes. */
 @Command(
         name = "elections",
-        description = "Measures nodes with many named elections: their cost at rest, and their fail-over after a kill.",
+        description = "Measures nodes with many named elections: their cost at rest, and their failover after a kill.",
         mixinStandardHelpOptions = true)
 public final class ElectionsBench extends Measurement {
     @Mixin

@@ -33,9 +33,9 @@ public final class FailoverBench extends Measurement {
             names = "--mode",
             split = ",",
             defaultValue = "kill,pause,stop,hand-off",
-            description = "kill (SIGKILL), pause (SIGSTOP, later SIGCONT), stop (SIGTERM), hand-off (asked for, and"
-                    + " nobody ends), floor (a hand-over of bare programs alone); not on Windows: pause, stop"
-                    + " (kill,pause,stop,hand-off).")
+            description =
+                    "kill (SIGKILL), pause (SIGSTOP, later SIGCONT), stop (SIGTERM), hand-off (a leadership transfer), floor (a transfer between bare programs alone); not on Windows: pause, stop"
+                            + " (kill,pause,stop,hand-off).")
     private List<String> modes;
 
     @Option(

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench rest}: measures the processor time and memory of idle nodes. */
 @Command(
         name = "rest",
-        description = "Measures what resting nodes cost, beside bare programs with heartbeats and an idle JVM.",
+        description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.",
         mixinStandardHelpOptions = true)
 public final class RestBench extends Measurement {
     private static final String BARE = "bare heartbeat";

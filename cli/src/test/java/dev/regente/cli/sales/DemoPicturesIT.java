@@ -21,7 +21,10 @@ class DemoPicturesIT extends PagesFixture {
         try {
             String address = "http://127.0.0.1:" + port;
             BufferedReader output = demo.inputReader();
-            output.lines().filter(line -> line.contains(address + "/cluster")).findFirst().orElseThrow();
+            output.lines()
+                    .filter(line -> line.contains(address + "/cluster"))
+                    .findFirst()
+                    .orElseThrow();
             sell(address);
             manage(address);
             killLeader(address);

@@ -14,7 +14,7 @@ public final class ClinicCommand {
     @Command(
             name = "demo",
             mixinStandardHelpOptions = true,
-            description = "Plays the lesson on three processes and ends; the same as server --demo.")
+            description = "Runs a walk-through on three processes; the same as server --demo.")
     int demo() {
         return CommandRunner.run(new ClinicServerCommand(), "--demo");
     }

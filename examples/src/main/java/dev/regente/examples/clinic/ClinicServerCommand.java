@@ -35,7 +35,7 @@ public final class ClinicServerCommand extends ServerCommand {
             description = "Places in a day of a specialist (default: ${DEFAULT-VALUE}).")
     private int capacity;
 
-    @Option(names = "--vacancy-first", description = "On a full day answer ERRO-110 even to who is booked.")
+    @Option(names = "--vacancy-first", description = "On a full day answer ERRO-110 even to a patient who is booked.")
     private boolean vacancyFirst;
 
     @Option(names = "--shift-times", description = "After a cancellation, move later patients to earlier times.")

@@ -72,8 +72,7 @@ public final class NodeSettings {
             names = "--https-cert",
             paramLabel = "FILE",
             description = {
-                "The certificate with which this node answers HTTPS, in PEM, followed by those between it and its",
-                "authority. It names the host of --advertise or --http. With --https-password a PKCS #12 file with",
+                "The certificate with which this node answers HTTPS, in PEM, followed by the intermediate ones. It names the host of --advertise or --http. With --https-password a PKCS #12 file with",
                 "the key in it. Read again when it changes."
             })
     private Path httpsCert;
@@ -150,7 +149,7 @@ public final class NodeSettings {
             })
     private Registration registration;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The directory of this node; made if it is not there.")
+    @Option(names = "--data", paramLabel = "DIR", description = "The directory of this node; created if it is missing.")
     Path data;
 
     @Option(
@@ -221,8 +220,8 @@ public final class NodeSettings {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "10s",
-            description = "A node whose wall clock is further off, by the word of the others, says so and uses their"
-                    + " time; ${DEFAULT-VALUE} unless set.")
+            description =
+                    "A node whose wall clock differs by more from the cluster's median clock says so, and uses that; ${DEFAULT-VALUE} unless set.")
     private Duration clockTolerance;
 
     @Option(names = "--check-digits", description = "Refuse new accounts whose CPF fails its check digits.")
@@ -235,7 +234,10 @@ public final class NodeSettings {
             description = "The name of the cluster; ${DEFAULT-VALUE} unless set.")
     String cluster;
 
-    @Option(names = "--algorithm", defaultValue = "BULLY", description = "Who is nominated: ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--algorithm",
+            defaultValue = "BULLY",
+            description = "The election algorithm: ${COMPLETION-CANDIDATES}.")
     private Algorithm algorithm;
 
     @Option(
@@ -261,13 +263,13 @@ public final class NodeSettings {
     @Mixin
     private MemberOptions memberRights = new MemberOptions();
 
-    @Option(names = "--no-rehearsal", description = "Skip the warm-up: faster start, slower first fail-over.")
+    @Option(names = "--no-rehearsal", description = "Skip the JVM warm-up: faster start, slower first failover.")
     boolean skipRehearsal;
 
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Also write every event of the election, with what came of it, to this file, in at most"
+            description = "Also write every event of the election, with its effects, to this file, in at most"
                     + " 3 files of 20 MB; regente sim view shows those of all nodes together.")
     Path trace;
 

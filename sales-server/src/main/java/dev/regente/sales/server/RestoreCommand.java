@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
         name = "restore",
         description = {
             "Begins a new cluster with the state of a backup: run it once for each node, with the same file,",
-            "into directories that are empty or not there yet. It is not for one node of a cluster that lives."
+            "into directories that are empty or not there yet. It is not for one node of a running cluster."
         },
         mixinStandardHelpOptions = true,
         sortOptions = false,

@@ -14,8 +14,8 @@ public final class SecurityOptions {
             names = "--key",
             paramLabel = "FILE",
             description = {
-                "The key that all nodes share, made by regente key: who has not got it is refused.",
-                "It proves who speaks and encrypts nothing."
+                "The key that all nodes share, made by regente key: nodes without it are refused.",
+                "It authenticates and does not encrypt."
             })
     private Path key;
 

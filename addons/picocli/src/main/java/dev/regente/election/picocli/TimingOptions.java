@@ -17,7 +17,7 @@ public final class TimingOptions {
             names = "--heartbeat",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "How often a leader sends (100ms, or a fifth of a shorter --timeout).")
+            description = "Time between two heartbeats of the leader (100ms, or a fifth of a shorter --timeout).")
     private Duration heartbeat;
 
     @Option(
@@ -31,8 +31,7 @@ public final class TimingOptions {
             names = "--lease",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description =
-                    "How long a voter stands by a leader, at the level leased (500ms, or five longer heartbeats).")
+            description = "Length of the leader's lease, at the level leased (500ms, or five longer heartbeats).")
     private Duration lease;
 
     /** Returns the time between two heartbeats of a leader. */

@@ -30,8 +30,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Option(
             names = "--servers",
             paramLabel = "LIST",
-            description =
-                    "HOST:PORT,... of nodes; one that is there is enough. By default three nodes on this machine.")
+            description = "HOST:PORT,... of nodes; one that answers is enough. By default three nodes on this machine.")
     private String servers;
 
     @Option(names = "--lang", paramLabel = "pt|en", description = "Language of the menus; by default the system's.")

@@ -118,7 +118,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "500ms",
-            description = "How long the nodes stand by a silent coordinator (default: ${DEFAULT-VALUE}).")
+            description = "Length of the coordinator's lease (default: ${DEFAULT-VALUE}).")
     private Duration lease;
 
     @Option(
@@ -142,7 +142,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                     + " before its extension); regente sim view shows those of all nodes together.")
     private Path trace;
 
-    @Option(names = "--demo", description = "Play the lesson on three processes and end: a walk-through.")
+    @Option(names = "--demo", description = "Run a walk-through on three processes, and exit.")
     private boolean demo;
 
     @Option(names = "--demo-data", description = "Fill an empty system with sample data.")

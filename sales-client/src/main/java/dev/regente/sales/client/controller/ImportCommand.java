@@ -58,7 +58,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--rejects",
             paramLabel = "FILE",
-            description = "With --skip-bad: write the bad lines there, to be mended and imported by themselves.")
+            description = "With --skip-bad: write the bad lines there, to be fixed and imported separately.")
     private Path rejects;
 
     @ArgGroup
@@ -106,7 +106,7 @@ public final class ImportCommand extends SalesAction.Change {
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "The encoding of text, such as IBM850; else found out.")
+            description = "The encoding of text, such as IBM850; otherwise detected.")
     private Charset encoding;
 
     @Option(names = "--store", paramLabel = "ID", description = "The store of lines that name none.")

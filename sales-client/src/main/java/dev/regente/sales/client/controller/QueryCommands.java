@@ -120,7 +120,7 @@ public final class QueryCommands {
                 description = "How many, 1 to 500 (default: 50).")
         private int limit;
 
-        @Option(names = "--after", paramLabel = "PLACE", description = "Go on from here: 'next' of the page before.")
+        @Option(names = "--after", paramLabel = "PLACE", description = "Continue from here: 'next' of the page before.")
         private String after;
 
         @Override

@@ -65,7 +65,7 @@ public final class SalesOptions {
             paramLabel = "TIME",
             defaultValue = "30s",
             converter = Converters.Time.class,
-            description = "How long to keep trying across a fail-over (default: 30s).")
+            description = "How long to keep trying across a failover (default: 30s).")
     private Duration deadline;
 
     @Option(

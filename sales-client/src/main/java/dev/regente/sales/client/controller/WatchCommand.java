@@ -26,7 +26,7 @@ public final class WatchCommand extends SalesAction {
     @Option(names = "--explain", description = "Show also why messages were refused or ignored.")
     private boolean explain;
 
-    @Option(names = "--count", paramLabel = "N", description = "End after N lines (default: never).")
+    @Option(names = "--count", paramLabel = "N", description = "Exit after N lines (default: never).")
     private Long count;
 
     @Override

@@ -68,7 +68,9 @@ class NeverMisleadsIT extends PlaygroundFixture {
             String[] words = action.split(" ");
             browser.ask("playground.page.actions.change('kill', [{do: '%s', what: %s}])".formatted(words[0], words[1]));
             computeAhead(2500);
-            assertThat((List<?>) browser.ask("randomVisitor.readOn()")).as(action).isEmpty();
+            assertThat((List<?>) browser.ask("randomVisitor.readOn()"))
+                    .as(action)
+                    .isEmpty();
             assertThat(browser.text("#said")).isEmpty();
             showAt("page.run.film.end");
         }
@@ -79,16 +81,21 @@ class NeverMisleadsIT extends PlaygroundFixture {
         browser.viewport(1280, 720);
         open(page());
         scenario("two-servers-and-a-database");
-        String arc = "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
+        String arc =
+                "(arc => (arc.lease ? 100 : 0) + Math.floor(100 * arc.share))(playground.page.nodesAt(playground.time)[%d].arcs[0])";
         showAt("2950");
         assertThat(browser.text("#rule")).contains("row", "No votes").doesNotContain("majority");
         assertThat(browser.text("[data-node='3'].database")).containsPattern("row: node 1, term 1\n(1.0|0.\\d) s left");
-        assertThat(browser.number(arc.formatted(1))).as("the follower's timeout").isBetween(50L, 99L);
+        assertThat(browser.number(arc.formatted(1)))
+                .as("the follower's timeout")
+                .isBetween(50L, 99L);
         long lease = browser.number(arc.formatted(0));
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.picture("database");
         showAt("3500");
-        assertThat(browser.number(arc.formatted(0))).as("the dead leader's lease").isBetween(101L, lease - 40);
+        assertThat(browser.number(arc.formatted(0)))
+                .as("the dead leader's lease")
+                .isBetween(101L, lease - 40);
         browser.picture("database-waits");
         showAt("4500");
         assertThat(browser.text("[data-node='3']")).contains("row: node 2, term 2");
@@ -99,12 +106,13 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     /** The elements that leave the window sideways, or on a desktop at all, and texts in a column of a few letters. */
     private Object misplaced() {
-        return browser.ask("[...document.querySelectorAll('header h1, nav button, #theatre p, #stage [data-node] *, #choices,"
-                + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
-                + " const box = each.getBoundingClientRect(), letters = each.textContent.length;"
-                + " return box.height > 0 && (box.left < 0 || box.right > innerWidth + 1 || box.top < 0 && !scrollY"
-                + " || innerWidth > 700 && box.bottom > innerHeight + 1 || letters > 8 && box.width < 60 && box.height > 40);"
-                + " }).map(each => each.id || each.textContent)");
+        return browser.ask(
+                "[...document.querySelectorAll('header h1, nav button, #theatre p, #stage [data-node] *, #choices,"
+                        + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
+                        + " const box = each.getBoundingClientRect(), letters = each.textContent.length;"
+                        + " return box.height > 0 && (box.left < 0 || box.right > innerWidth + 1 || box.top < 0 && !scrollY"
+                        + " || innerWidth > 700 && box.bottom > innerHeight + 1 || letters > 8 && box.width < 60 && box.height > 40);"
+                        + " }).map(each => each.id || each.textContent)");
     }
 
     @ParameterizedTest
@@ -127,7 +135,8 @@ class NeverMisleadsIT extends PlaygroundFixture {
         browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
         browser.ask("playground.page.actions.cut([[1, 2]])");
         browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
-        browser.ask("playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
+        browser.ask(
+                "playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
         assertThat(misplaced()).isEqualTo(List.of());
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.picture("challenge-" + name);

@@ -109,7 +109,8 @@ abstract class PlaygroundFixture {
 
     /** Shows a moment that has been computed. */
     void showAt(String time) {
-        browser.ask("(page => { page.play(false); page.run.course.shown = page.time = " + time + "; page.tell(); page.show(); })(playground.page)");
+        browser.ask("(page => { page.play(false); page.run.course.shown = page.time = " + time
+                + "; page.tell(); page.show(); })(playground.page)");
     }
 
     /** Computes the run up to this many milliseconds after the moment shown. */

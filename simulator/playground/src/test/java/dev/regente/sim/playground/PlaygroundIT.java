@@ -3,7 +3,6 @@ package dev.regente.sim.playground;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.regente.page.Browser;
 import dev.regente.sim.cli.SimCommand;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.replay.Replay;
@@ -20,10 +19,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
 /** The playground as its visitors use it: the file from disk, and the same page on a server. */
@@ -228,14 +224,16 @@ class PlaygroundIT extends PlaygroundFixture {
         open(page());
         challenge("two-leaders", "Make two nodes lead at once");
         assertThat(browser.text("#tries")).contains("press Play");
-        assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])")).startsWith("Not yet: it never happens that two nodes lead at once. Press Play");
+        assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
+                .startsWith("Not yet: it never happens that two nodes lead at once. Press Play");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
                 .startsWith("Done in one move");
         String solution = (String) browser.ask("playground.text()");
 
         challenge("three-wins", "Let node 3 win");
-        assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])")).startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
+        assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])"))
+                .startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("cut([[4, 1], [4, 2], [4, 3], [5, 1], [5, 2], [5, 3]])"))
                 .as("one line")

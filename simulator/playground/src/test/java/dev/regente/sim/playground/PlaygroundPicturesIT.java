@@ -46,7 +46,8 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
         assertThat(SimCommand.commandLine().execute("run", "a-partition-makes-two-leaders", "--html", html.toString()))
                 .isZero();
         browser.viewport(1280, 760);
-        browser.beforeEachPage("const real = matchMedia; window.matchMedia = query => real(query.includes('reduced-motion') ? 'all' : query)");
+        browser.beforeEachPage(
+                "const real = matchMedia; window.matchMedia = query => real(query.includes('reduced-motion') ? 'all' : query)");
         browser.open(html.toUri().toString());
         browser.await("!!window.regente && regente.ready");
         browser.click("#chapters .two-leaders");

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "export",
-        description = "Gives a part of a trace in the notation of another tool.",
+        description = "Converts a part of a trace to the notation of another tool.",
         mixinStandardHelpOptions = true)
 final class ExportCommand extends SimSubcommand {
     @Parameters(
@@ -48,7 +48,7 @@ final class ExportCommand extends SimSubcommand {
     @Option(names = "--nodes", paramLabel = "N,...", split = ",", description = "Only these nodes (default: all).")
     private List<Integer> nodes = new ArrayList<>();
 
-    @Option(names = "--heartbeats", description = "Include heartbeats and pre-checks in diagrams.")
+    @Option(names = "--heartbeats", description = "Include heartbeats and pre-votes in diagrams.")
     private boolean heartbeats;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Output file (default: standard output).")

@@ -16,9 +16,8 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "merge",
-        description =
-                "Brings the shards of a sweep together: one JSON Lines file and one CSV file, the same bytes for any"
-                        + " number of shards. Exit status 2 if runs are missing or doubled.",
+        description = "Merges the shards of a sweep: one JSON Lines file and one CSV file, the same bytes for any"
+                + " number of shards. Exit status 2 if runs are missing or doubled.",
         mixinStandardHelpOptions = true)
 final class MergeCommand extends SimSubcommand {
     private static final String SHARD = ".*\\.\\d+-of-\\d+\\.shard";

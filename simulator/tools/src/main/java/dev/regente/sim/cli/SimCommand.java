@@ -15,7 +15,7 @@ import picocli.CommandLine.Spec;
 /** {@code sim}: runs and replays scenarios. Add it as a subcommand, or start it by {@link #main}. */
 @Command(
         name = "sim",
-        description = "Runs kernels in virtual time, under faults.",
+        description = "Simulates leader elections in virtual time, under faults.",
         mixinStandardHelpOptions = true,
         subcommands = {
             RunScenarioCommand.class,

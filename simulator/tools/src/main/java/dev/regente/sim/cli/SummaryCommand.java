@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "summary",
         description =
-                "Sums up the runs of a sweep for each point of its grid: means with 95 %% intervals, medians, high"
+                "Summarises the runs of a sweep for each point of its grid: means with 95 %% intervals, medians, high"
                         + " percentiles; as CSV unless told otherwise.",
         mixinStandardHelpOptions = true)
 final class SummaryCommand extends SimSubcommand {

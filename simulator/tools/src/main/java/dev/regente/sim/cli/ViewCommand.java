@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "view",
-        description = "Shows a trace, or what several nodes traced, brought together.",
+        description = "Shows a trace, or the merged traces of several nodes.",
         mixinStandardHelpOptions = true)
 final class ViewCommand extends SimSubcommand {
     @Parameters(
