@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -49,7 +49,7 @@ public class ElectionAutoConfiguration {
     Election regenteElection(
             ElectionProperties properties,
             Environment environment,
-            ApplicationEventPublisher events,
+            LeadershipEvents events,
             ApplicationAvailability availability,
             ObjectProvider<EligibilityCheck> checks,
             ObjectProvider<ElectionMetrics> metrics,
@@ -61,7 +61,7 @@ public class ElectionAutoConfiguration {
         ElectionBuilder builder = builderWith(properties, environment, databases)
                 .onElected(lead -> {
                     try {
-                        events.publishEvent(new LeadershipEvent.Elected(lead));
+                        events.elected(lead);
                     } catch (Throwable e) {
                         if (stepsDown && work != null) {
                             work.endWith(lead);
@@ -73,9 +73,9 @@ public class ElectionAutoConfiguration {
                     if (work != null) {
                         work.leadEnded(reason);
                     }
-                    events.publishEvent(new LeadershipEvent.Revoked(lead, reason));
+                    events.revoked(lead, reason);
                 })
-                .onLeaderChanged(now -> events.publishEvent(new LeadershipEvent.LeaderChanged(now)));
+                .onLeaderChanged(events::leaderChanged);
         if (stepsDown) {
             builder.stepDownWhenOnElectedFails().eligibleWhen(() -> eligibility(availability, checks));
         }
@@ -85,8 +85,13 @@ public class ElectionAutoConfiguration {
     }
 
     @Bean
-    ElectionLifecycle regenteLifecycle(LeaderElection election) {
-        return new ElectionLifecycle(election);
+    LeadershipEvents regenteEvents(ApplicationContext context) {
+        return new LeadershipEvents(context);
+    }
+
+    @Bean
+    ElectionLifecycle regenteLifecycle(LeaderElection election, LeadershipEvents events) {
+        return new ElectionLifecycle(election, events);
     }
 
     private static ElectionBuilder builderWith(

@@ -6,7 +6,7 @@ import dev.regente.election.LeaderElection;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the node with the application, and stops it last: the lead is handed over when requests and {@link LeaderOnlyJobs}, which may
+ * Starts the node with the application, and stops it last: the leadership is transferred when requests and {@link LeaderOnlyJobs}, which may
  * use its token, have ended. A context that is stopped may start again; its end closes the election for good.
  */
 final class ElectionLifecycle implements SmartLifecycle {
@@ -14,10 +14,12 @@ final class ElectionLifecycle implements SmartLifecycle {
     static final int PHASE = DEFAULT_PHASE - 4096;
 
     private final LeaderElection election;
+    private final LeadershipEvents events;
     private volatile boolean running;
 
     /** Creates the lifecycle of an election, or of a mock that replaces it in a test. */
-    ElectionLifecycle(LeaderElection election) {
+    ElectionLifecycle(LeaderElection election, LeadershipEvents events) {
+        this.events = events;
         this.election = election;
     }
 
@@ -38,6 +40,7 @@ final class ElectionLifecycle implements SmartLifecycle {
         running = false;
         if (election instanceof Election real) {
             real.stop();
+            events.stopped();
         }
     }
 

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -116,10 +117,10 @@ final class JobFactory {
         }
         LeaderOnly annotation = method.annotation();
         long created = System.nanoTime();
-        Duration delay = schedule.initialDelay();
+        long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
         ScheduledJob job = ScheduledJob.of(method.name(), schedule.all(), store, (slot, token) -> method.run(slot))
                 .catchesUp(annotation.catchUp())
-                .runsWhile(() -> !isStopping.getAsBoolean() && System.nanoTime() - created >= delay.toNanos());
+                .runsWhile(() -> !isStopping.getAsBoolean() && System.nanoTime() - created >= delay);
         if (method.annotation().name().isEmpty()) {
             // a release may add or remove another bean with the same method, and so change the name
             boolean hasDefault = method.name().equals(method.defaultName());

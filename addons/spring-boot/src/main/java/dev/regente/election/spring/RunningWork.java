@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
@@ -146,7 +147,7 @@ final class RunningWork {
     void awaitEnd(Duration atMost) {
         lock.lock();
         try {
-            long left = atMost.toNanos();
+            long left = TimeUnit.NANOSECONDS.convert(atMost);
             while (left > 0 && !names().isEmpty()) {
                 // looks again now and then, since a thread may call System.exit meanwhile
                 long before = System.nanoTime();

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.testing.FakeElection;
 import org.junit.jupiter.api.Test;
+import org.springframework.context.support.GenericApplicationContext;
 
 class ElectionLifecycleTest {
     /** Spring puts it in the place of the starter's election, whose lifecycle remains. */
     @Test
     void electionMayBeReplacedInTest() {
-        ElectionLifecycle lifecycle = new ElectionLifecycle(FakeElection.leading());
+        ElectionLifecycle lifecycle =
+                new ElectionLifecycle(FakeElection.leading(), new LeadershipEvents(new GenericApplicationContext()));
         lifecycle.start();
         assertThat(lifecycle.isRunning()).isTrue();
         lifecycle.stop();

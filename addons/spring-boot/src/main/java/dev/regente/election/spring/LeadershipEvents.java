@@ -1,0 +1,56 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.Lead;
+import dev.regente.election.Leadership;
+import dev.regente.election.RevokeReason;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+
+/** Publishes the callbacks of the election as {@link LeadershipEvent}s, with exactly one {@code Revoked} for each {@code Elected}. */
+final class LeadershipEvents implements ApplicationListener<ContextClosedEvent> {
+    private final ApplicationContext context;
+    /** The leadership whose {@code Revoked} is owed. */
+    private final AtomicReference<@Nullable Lead> announced = new AtomicReference<>();
+
+    private volatile @Nullable Thread callbackThread;
+    private volatile boolean closing;
+
+    LeadershipEvents(ApplicationContext context) {
+        this.context = context;
+    }
+
+    void elected(Lead lead) {
+        callbackThread = Thread.currentThread();
+        announced.set(lead);
+        context.publishEvent(new LeadershipEvent.Elected(lead));
+    }
+
+    void revoked(Lead lead, RevokeReason reason) {
+        if (announced.compareAndSet(lead, null)) {
+            context.publishEvent(new LeadershipEvent.Revoked(lead, reason));
+        }
+    }
+
+    void leaderChanged(Leadership now) {
+        context.publishEvent(new LeadershipEvent.LeaderChanged(now));
+    }
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        closing |= event.getApplicationContext() == context;
+    }
+
+    /**
+     * Called when the election has stopped. If a listener is closing the context, {@code onRevoked} would run only after all beans are
+     * gone, so its event is published now, inside that call of {@code close}.
+     */
+    void stopped() {
+        Lead lead = announced.get();
+        if (closing && lead != null && Thread.currentThread() == callbackThread) {
+            revoked(lead, RevokeReason.CLOSED);
+        }
+    }
+}
