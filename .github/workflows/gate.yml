@@ -20,6 +20,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
       - name: Run all checks as root, which the tests of the operations pages need for their namespaces
         run: sudo --preserve-env env "PATH=$PATH" .ci/run
 

@@ -29,6 +29,7 @@ jobs:
           distribution: temurin
           java-version: '17'
           cache: maven
+      - uses: mamba-org/setup-micromamba@v2
       - run: ${{ matrix.command }}
       - if: failure()
         uses: actions/upload-artifact@v4

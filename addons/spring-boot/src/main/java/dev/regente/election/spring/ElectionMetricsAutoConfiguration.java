@@ -39,8 +39,8 @@ public class ElectionMetricsAutoConfiguration {
     private static Tags tags(Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
         Tags cluster = Tags.of("cluster", settings.cluster());
-        // with a database, the node gets its number only when it starts
-        return settings.usesDatabase() ? cluster : cluster.and("node", settings.node());
+        // with a lease store, the node gets its number only when it starts
+        return settings.usesLeaseStore() ? cluster : cluster.and("node", settings.node());
     }
 
     @Bean

@@ -15,11 +15,11 @@ import org.springframework.boot.convert.DurationStyle;
  *
  * @param cluster Name of the cluster. Nodes of other clusters are refused. With a database: spring.application.name, unless set.
  * @param node Number of this node in the list of peers. Without it, the peer whose host has the name of this machine or pod (HOSTNAME); else 1.
- * @param peers All nodes, the same text on each: 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Without it there is no election.
+ * @param peers All nodes, the same text on each: 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101. Not needed with a database or Kubernetes.
  * @param bind Address to listen on, if it is not this node's address in the list of peers. With a database: any free port.
  * @param advertise Address of this application for callers of other nodes, such as https://orders-2.example.org:8443.
- * @param data Directory for the durable records of this node, such as its votes. Without it the node stores nothing.
- * @param database Whether the application's database confirms leaders. Any number of instances then take part, without numbers, peers and directories.
+ * @param data Directory for the durable records of this node, such as its votes. Without it the node stores nothing, and tokens can repeat after restarts.
+ * @param database Whether the application's database confirms leaders. Up to 64 instances then take part, without numbers, peers and directories.
  * @param safety Guarantee against two simultaneous leaders: classic, tokens or leased.
  * @param algorithm Algorithm that chooses the candidate: bully or ring.
  * @param heartbeat Time between two heartbeats of a leader.
