@@ -45,13 +45,17 @@ class GradescopeIT {
         Files.copy(home.resolve("source/run_autograder"), home.resolve("run_autograder"));
         Files.createDirectory(home.resolve("submission"));
 
-        JsonNode right = grade(home, Course.solution("ring"));
+        JsonNode right = grade(home, "Ring.java", Course.solution("ring"));
         assertThat(right.get("score").asInt()).isEqualTo(100);
         assertThat(right.get("tests").findValuesAsText("visibility"))
                 .containsExactly("visible", "visible", "visible", "visible", "visible", "hidden");
-        JsonNode broken = grade(home, "class Ring {");
+        JsonNode broken = grade(home, "Ring.java", "class Ring {");
         assertThat(broken.get("score").asInt()).isZero();
         assertThat(broken.get("output").asText()).startsWith("It does not compile");
+
+        Files.delete(home.resolve("submission/Ring.java"));
+        JsonNode python = grade(home, "ring.py", Course.text("/ring/ring.py"));
+        assertThat(python.path("score").asInt()).as(python.toString()).isEqualTo(100);
 
         try (Sandbox sandbox = Sandbox.asNobody()) {
             String script =
@@ -61,12 +65,13 @@ class GradescopeIT {
         }
     }
 
-    private static JsonNode grade(Path home, String source) throws Exception {
-        Files.writeString(home.resolve("submission/Ring.java"), source);
-        Process process = new ProcessBuilder(
-                        "sh", home.resolve("run_autograder").toString())
-                .redirectErrorStream(true)
-                .start();
+    private static JsonNode grade(Path home, String file, String source) throws Exception {
+        Files.writeString(home.resolve("submission").resolve(file), source);
+        ProcessBuilder builder =
+                new ProcessBuilder("sh", home.resolve("run_autograder").toString());
+        // as in Gradescope's image, Python is the system's, which every user may run
+        builder.environment().put("PATH", System.getProperty("java.home") + "/bin:/usr/bin:/bin");
+        Process process = builder.redirectErrorStream(true).start();
         List<String> output = process.inputReader().lines().toList();
         assertThat(process.waitFor()).as(output.toString()).isZero();
         return new ObjectMapper().readTree(home.resolve("results/results.json").toFile());

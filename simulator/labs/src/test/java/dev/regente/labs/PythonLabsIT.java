@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -112,6 +114,21 @@ class PythonLabsIT {
                 .filter(test -> !judge.judge(test, 1).passed())
                 .map(Lab.Test::number)
                 .toList();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void sandboxGradesPythonAndRefusesFiles() throws IOException {
+        Path submissions = Files.createDirectory(directory.resolve("in"));
+        Path secret = Files.writeString(directory.resolve("secret"), "");
+        Files.writeString(submissions.resolve("ana.py"), reference("ring"));
+        Files.writeString(submissions.resolve("bia.py"), reference("ring") + "\nopen('" + secret + "').close()\n");
+        lab("grade", submissions.toString(), "--lab", "ring", "--out", directory + "/out", "--lang", "en");
+        if (out.toString().contains("--python-without-sandbox")) {
+            Programs.missing("this test needs user namespaces: " + out);
+        }
+        assertThat(out.toString()).containsPattern("ana +100 of").containsPattern("bia +0 of");
+        assertThat(directory.resolve("out/grades.csv")).content().contains("uses open");
     }
 
     @Test

@@ -16,6 +16,7 @@ import dev.regente.sim.algorithm.paper.Measured;
 import dev.regente.sim.algorithm.paper.NfdS;
 import dev.regente.sim.algorithm.paper.RaftLike;
 import dev.regente.sim.algorithm.paper.RingMessage;
+import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.ViewChange;
 import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.RecordReader;
@@ -136,6 +137,7 @@ public final class KnownRecords implements RecordReader {
         add(EchoExtinction.Message.class, r -> values(r.kind(), r.id()));
         add(Invitation.Message.class, r -> values(r.kind(), r.node(), r.counter()));
         add(Measured.class, r -> values(r.name(), r.value()));
+        add(Sale.Recorded.class, r -> values(r.id()));
         add(NfdS.Heartbeat.class, r -> values(r.number()));
         add(RaftLike.Message.class, r -> values(r.kind(), r.term(), r.granted()));
         add(ViewChange.Message.class, r -> values(r.kind(), r.view()));

@@ -103,13 +103,7 @@ final class Mutants {
                 "barrier-on-ack"));
         all.add(election(Strategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "computed-answer"));
         all.add(election(Strategy.POS, "bully", "leased", "terms=4 ticks=3 slow-disk=0", "", "one-lead-term"));
-        all.add(election(
-                Strategy.POS,
-                "bully",
-                "leased",
-                "terms=2 ticks=2 tick-millis=400 timers=4 slow-disk=0",
-                "pre-check",
-                "lease-from-send"));
+
         all.add(election(Strategy.SWARM, "bully", "leased", "terms=3 ticks=3 slow-disk=0", "", "qth-newest-stamp"));
         all.add(election(
                 Strategy.PCT, "bully", "leased", "terms=2 timers=6 crashes=1 slow-disk=0", "pre-check", "quarantine"));
@@ -201,6 +195,23 @@ final class Mutants {
                         "terms=4 asks=1 timers=4 slow-disk=0",
                         "pre-check",
                         "release-exact-term"),
+                scripted(
+                        Strategy.POS,
+                        "an acknowledgement is late, but arrives within the lease",
+                        List.of(
+                                "the clock jumps",
+                                "n2 timer HEARTBEAT",
+                                "n1 receives HEARTBEAT",
+                                "the clock jumps",
+                                "n2 timer HEARTBEAT",
+                                "n2 receives ACK from n1",
+                                "the clock jumps",
+                                "the clock jumps",
+                                "n3 timer LEADER-SILENT"),
+                        "leased",
+                        "terms=2 ticks=4 tick-millis=200 timers=4 slow-disk=0",
+                        "pre-check",
+                        "lease-from-send"),
                 scripted(
                         Strategy.SWARM,
                         "one voter keeps the lease alive, forgets in a crash, and is asked by the other one",

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
@@ -95,25 +94,44 @@ class BundledScenariosTest {
     }
 
     @Test
-    void everyNumberedScheduleExists() {
-        Set<String> expected = new TreeSet<>();
-        for (int i = 0; i <= 13; i++) {
-            expected.add("B" + i);
-        }
-        for (int i = 1; i <= 9; i++) {
-            expected.add("R" + i);
-        }
-        for (int i = 1; i <= 6; i++) {
-            expected.add("Q" + i);
-        }
-        Set<String> found = new TreeSet<>();
-        for (String name : BundledScenarios.names()) {
-            String summary = source(name).summary();
-            if (summary.matches("[BRQ][0-9]+: .*")) {
-                found.add(summary.substring(0, summary.indexOf(':')));
-            }
-        }
-        assertThat(found).isEqualTo(expected);
+    void knownFailuresOfBullyRingsAndQuorumsHaveScenarios() {
+        assertThat(BundledScenarios.names())
+                .contains(
+                        "a-cut-between-two-of-three-makes-the-third-flip",
+                        "a-cut-ring-closes-into-two",
+                        "a-dead-starter-lets-its-list-circle-for-ever",
+                        "a-deaf-leader-is-not-suspected",
+                        "a-flapping-principal-changes-the-leader-twice-a-cycle",
+                        "a-lease-counted-from-the-reply-lasts-too-long",
+                        "a-lost-announcement-blocks-later-elections",
+                        "a-lost-coordinator-message-costs-another-election",
+                        "a-mute-top-node-wins-alone",
+                        "a-one-way-cut-hides-the-best-from-the-list",
+                        "a-partition-makes-two-leaders",
+                        "a-paused-leader-wakes-up-and-still-leads",
+                        "a-rejoining-node-deposes-a-healthy-leader",
+                        "a-replacement-takes-the-id-of-the-dead-leader",
+                        "a-slow-clock-stretches-a-lease",
+                        "a-stale-coordinator-message-turns-one-node-back",
+                        "a-stall-after-the-lease-check-writes-too-late",
+                        "a-storm-of-detections-costs-n-squared-messages",
+                        "a-token-of-an-earlier-life-elects-a-second-leader",
+                        "a-vote-that-was-not-durable-is-given-twice",
+                        "all-follow-a-dead-winner",
+                        "an-answer-from-an-earlier-life-is-believed",
+                        "an-answer-that-comes-too-late-makes-two-coordinators",
+                        "an-orphan-token-circles-for-ever",
+                        "each-dying-answerer-costs-another-round",
+                        "only-the-hub-can-reach-a-majority",
+                        "two-dead-in-a-row-break-the-ring",
+                        "two-lists-announce-a-dead-node-and-a-living-one",
+                        "without-a-halt-phase-two-idle-nodes-disagree");
+    }
+
+    @Test
+    void summariesHaveNoCodes() {
+        assertThat(BundledScenarios.names())
+                .noneMatch(name -> source(name).summary().matches("[A-Z][0-9]+: .*"));
     }
 
     @Test
