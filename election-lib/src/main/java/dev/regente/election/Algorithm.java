@@ -18,7 +18,7 @@ public enum Algorithm {
     /** The best node that a message round the ring of voters finds, in their configured order; made safe. */
     RING;
 
-    /** Creates the kernel of a candidate whose leaders a register confirms. */
+    /** Creates the kernel of a candidate whose leaders a lease store confirms. */
     Kernel<ElectionMessage> registerKernel(ElectionSettings settings, String storeName) {
         return new RegisterKernel(settings, storeName, this == BULLY ? BullyNominator::new : RingNominator::new);
     }

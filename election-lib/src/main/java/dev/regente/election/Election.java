@@ -72,7 +72,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /**
      * Whether this node leads, computed at this moment. At {@link Safety#LEASED} no two nodes return true at one instant. But
-     * the lead may end before the next line of the program runs: only a token protects a write.
+     * the leadership may end before the next line of the program runs: only a token protects a write.
      */
     @Override
     public boolean isLeader() {
@@ -84,7 +84,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return Optional.ofNullable(state.validLead());
     }
 
-    /** Work that needs the lead. */
+    /** Work that needs the leadership. */
     @FunctionalInterface
     public interface LeaderWork<X extends Exception> {
         /** Does the work. Send {@code token} with every write. */
@@ -145,7 +145,7 @@ public final class Election implements LeaderElection, AutoCloseable {
                 : participant.run().handOff(to);
     }
 
-    /** Gives up the lead, if this node has it. The node is then no candidate for this long. */
+    /** Gives up the leadership, if this node has it. The node is then no candidate for this long. */
     public void stepDown(Duration duration) {
         control.request(new ElectionRequest.StepDown(duration, "asked"));
     }
@@ -164,7 +164,7 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Releases the lead, so that another node need not wait for its end, and stops. An {@link ElectionNode} goes on without this
+     * Releases the leadership, so that another node need not wait for its end, and stops. An {@link ElectionNode} goes on without this
      * election. Waits for the node, and then, unless called from a callback, for the callbacks: at most 5 seconds each, also on an
      * interrupted thread. After that this node does not lead, and no callback begins but an {@code onRevoked} that is owed. May be
      * called more than once; a call before {@link #start} prevents the start.

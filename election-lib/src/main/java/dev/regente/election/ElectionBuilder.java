@@ -209,7 +209,7 @@ public final class ElectionBuilder {
 
     /**
      * Sets how long a voter supports a leader after a heartbeat, or how long the row of a {@link #register} supports it after a change;
-     * default 500 ms, and 3 s with a register. More than three heartbeats; without a register, equal on all nodes.
+     * default 500 ms, and 3 s with a lease store. More than three heartbeats; without a lease store, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
@@ -276,20 +276,20 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Before a hand-off, sends {@link ElectionEvent.Kind#HAND_OFF_WANTED} and waits for the application's answer. */
+    /** Before a leadership transfer, sends {@link ElectionEvent.Kind#HAND_OFF_WANTED} and waits for the application's answer. */
     public ElectionBuilder asksBeforeHandOff() {
         asksBeforeHandOff = true;
         return this;
     }
 
-    /** The directory in which this node keeps its promises. It is created if it does not exist. */
+    /** The directory in which this node keeps its votes. It is created if it does not exist. */
     public ElectionBuilder data(Path directory) {
         data = directory;
         return this;
     }
 
     /**
-     * Keeps nothing on disk: after a restart this node may break its promises. For tests and throw-away nodes.
+     * Keeps nothing on disk: after a restart this node may break its votes. For tests and throw-away nodes.
      *
      * <p>After a restart the node votes only once all other voters have recognised it; until then it follows. If a majority restarts
      * at once, a token may be given out twice. Make all nodes of a cluster volatile, or none.
@@ -375,7 +375,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets the function to call on the callback thread when this node becomes the leader. The lead may already be over. */
+    /** Sets the function to call on the callback thread when this node becomes the leader. The leadership may already be over. */
     public ElectionBuilder onElected(Consumer<Lead> callback) {
         singleElectionMethods.add("onElected");
         callbacks.elected = Objects.requireNonNull(callback, "onElected");
@@ -383,7 +383,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gives up the lead when {@link #onElected} throws, so that another node does the work. Recommended; off by default. This node
+     * Gives up the leadership when {@link #onElected} throws, so that another node does the work. Recommended; off by default. This node
      * is then no candidate for a second, and twice as long after each further failure, up to a minute; an {@link #onElected} that
      * returns resets this. {@link #onRevoked} follows with {@link RevokeReason#STEPPED_DOWN}.
      */
@@ -394,7 +394,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Gives up the lead when {@link #onElected} throws, with these times.
+     * Gives up the leadership when {@link #onElected} throws, with these times.
      *
      * @param first the time without candidacy after the first failure
      * @param most the longest time without candidacy
@@ -405,7 +405,7 @@ public final class ElectionBuilder {
         return this;
     }
 
-    /** Sets the function to call when a lead of this node is over: once for each {@link #onElected}, after it. */
+    /** Sets the function to call when a leadership of this node is over: once for each {@link #onElected}, after it. */
     public ElectionBuilder onRevoked(BiConsumer<Lead, RevokeReason> callback) {
         singleElectionMethods.add("onRevoked");
         callbacks.revoked = Objects.requireNonNull(callback, "onRevoked");
@@ -509,7 +509,7 @@ public final class ElectionBuilder {
         return new Roster.Member(id, role == Roster.Role.VOTER ? Roster.Role.WITNESS : role, 0);
     }
 
-    /** Refuses settings that have no meaning with a register. */
+    /** Refuses settings that have no meaning with a lease store. */
     private void checkRegister() {
         Map<String, Boolean> refused = new LinkedHashMap<>();
         refused.put("node: the register gives each node its number", self != 0);

@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * @param lease how long a voter supports a leader after a heartbeat; used at {@link Safety#LEASED}
  * @param driftPpm the bound of the clocks' error, in millionths
  * @param preemption whether a node of higher rank replaces a leader of lower rank
- * @param asksBeforeHandOff whether {@link ElectionEvent.Kind#HAND_OFF_WANTED} comes before a hand-off
+ * @param asksBeforeHandOff whether {@link ElectionEvent.Kind#HAND_OFF_WANTED} comes before a leadership transfer
  * @param data the data directory; empty for a node that keeps nothing
  * @param insecure whether plaintext may leave this machine
  * @param security how nodes authenticate each other
@@ -220,7 +220,7 @@ public record ElectionConfig(
         return leaseStore instanceof JdbcRegister database ? Optional.of(database) : Optional.empty();
     }
 
-    /** The configuration with the number that the register has given to this node. */
+    /** The configuration with the number that the lease store has given to this node. */
     ElectionConfig numbered(NodeId id) {
         Roster.Member own = roster.member(self);
         Roster only = new Roster(List.of(new Roster.Member(id, own.role(), own.priority())));

@@ -33,7 +33,7 @@ public final class ElectionControl {
      * each algorithm. The library does the same in the background when it hears of its first leader; call this to have it done before the
      * start. Returns at most two seconds later than that, however busy the machine is.
      *
-     * @return the number of leads; 0 if this machine is too busy, or has no loopback
+     * @return the number of leaderships; 0 if this machine is too busy, or has no loopback
      */
     public static int rehearse(Duration duration) {
         return WarmUp.runNow(duration);

@@ -42,13 +42,13 @@ public record ElectionEvent(
         LEADER,
         /** This node leads. */
         ELECTED,
-        /** No majority has answered for a while; the lead ends soon unless one does. */
+        /** No majority has answered for a while; the leadership ends soon unless one does. */
         AT_RISK,
         /** This node does not lead any more. */
         REVOKED,
-        /** Another node wants the lead, and the application is asked first. */
+        /** Another node wants the leadership, and the application is asked first. */
         HAND_OFF_WANTED,
-        /** A hand-off that was requested on this node has ended. */
+        /** A leadership transfer that was requested on this node has ended. */
         HAND_OFF_ENDED,
         /** This node has left the election until it is restarted. */
         HALTED,

@@ -30,7 +30,7 @@ public interface ElectionMetrics {
     /**
      * A majority acknowledged a round of this leader.
      *
-     * @param slackNanos how much of the lead was left at that moment: near zero means that it nearly ran out
+     * @param slackNanos how much of the leadership was left at that moment: near zero means that it nearly ran out
      */
     default void leadExtended(long slackNanos) {}
 

@@ -29,7 +29,7 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Hands the lead over; also the consent to {@link ElectionEvent.Kind#HAND_OFF_WANTED}.
+     * Transfers the leadership; also the consent to {@link ElectionEvent.Kind#HAND_OFF_WANTED}.
      *
      * @param target null for the best follower
      */
@@ -53,7 +53,7 @@ public sealed interface ElectionRequest {
         }
     }
 
-    /** Gives up the lead, if this node has it. The node is then no candidate for this long. */
+    /** Gives up the leadership, if this node has it. The node is then no candidate for this long. */
     record StepDown(Duration duration, @Nullable String reason) implements ElectionRequest {
         /** Refuses a negative duration. */
         public StepDown {

@@ -45,7 +45,7 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
     }
 
     /**
-     * This node cannot do a leader's work, for instance without its database. If it leads, it gives up the lead, even if no other
+     * This node cannot do a leader's work, for instance without its database. If it leads, it gives up the leadership, even if no other
      * node can take over.
      */
     public static Eligibility mustNotLead(@Nullable String reason) {

@@ -4,9 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a hand-off.
+ * The result of a leadership transfer.
  *
- * @param done whether the lead was given up in favour of the target; it then still has to win
+ * @param done whether the leadership was given up in favour of the target; it then still has to win
  * @param target the node that was to take over; null if the best follower was wanted and there was none
  * @param reason a few hyphenated words
  */

@@ -39,7 +39,7 @@ public final class JdbcRegister implements LeaseStore {
         this.settings = new Settings("database", true, hasPort, address, interval);
     }
 
-    /** Creates a register in a database that all candidates use. */
+    /** Creates a lease store in a database that all candidates use. */
     public static JdbcRegister of(DataSource database) {
         return new JdbcRegister(database, TablePlace.DEFAULT, null, true, Settings.INTERVAL);
     }
@@ -54,24 +54,24 @@ public final class JdbcRegister implements LeaseStore {
     }
 
     /**
-     * Returns a register whose candidate opens no port and connects to no other. It then reads the row three times per lease, and notices
+     * Returns a lease store whose candidate opens no port and connects to no other. It then reads the row three times per lease, and notices
      * a killed leader only when its lease is over. It can transfer the leadership only by stepping down.
      */
     public JdbcRegister withoutPort() {
         return new JdbcRegister(database, place, settings.address(), false, settings.interval());
     }
 
-    /** Returns a register whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
+    /** Returns a lease store whose tables are in this schema (on MySQL: database), whatever schema a connection has. */
     public JdbcRegister inSchema(String schema) {
         return in(place.inSchema(schema));
     }
 
-    /** Returns a register that uses the tables in this schema, spelled exactly, if the schema of the connection has none. */
+    /** Returns a lease store that uses the tables in this schema, spelled exactly, if the schema of the connection has none. */
     public JdbcRegister orInSchema(String schema) {
         return in(place.orInSchema(schema));
     }
 
-    /** Returns a register with which an election does not start if a table is missing. */
+    /** Returns a lease store with which an election does not start if a table is missing. */
     public JdbcRegister neverCreateTables() {
         return in(place.neverCreating());
     }
@@ -80,7 +80,7 @@ public final class JdbcRegister implements LeaseStore {
         return new JdbcRegister(database, newPlace, settings.address(), settings.hasPort(), settings.interval());
     }
 
-    /** Returns a register whose candidates give signs of life that often, for tests. */
+    /** Returns a lease store whose candidates give heartbeats that often, for tests. */
     JdbcRegister withInterval(Duration betweenSigns) {
         return new JdbcRegister(database, place, settings.address(), settings.hasPort(), betweenSigns);
     }

@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The time in which this node leads with one fencing token. Thread-safe. All results are computed when a method is called: they
- * are right even directly after a pause of the process. Once any thread has seen that a lead is over, it stays over.
+ * are right even directly after a pause of the process. Once any thread has seen that a leadership is over, it stays over.
  */
 public final class Lead {
     private static final long MILLI = 1_000_000L;
-    /** How much later a lead may end by the wall clock, which has a resolution of a millisecond and is corrected in small steps. */
+    /** How much later a leadership may end by the wall clock, which has a resolution of a millisecond and is corrected in small steps. */
     private static final long SLACK_MILLIS = 20;
 
     private final long token;
-    /** Whether the lead is valid, if it was created by {@link #of}; else null. */
+    /** Whether the leadership is valid, if it was created by {@link #of}; else null. */
     private final @Nullable BooleanSupplier validity;
 
-    /** Null once the lead is over for good. */
+    /** Null once the leadership is over for good. */
     private final AtomicReference<@Nullable End> end = new AtomicReference<>();
 
     /** The end by both clocks: the monotonic one may stand still while a machine is suspended. */
@@ -42,7 +42,7 @@ public final class Lead {
     }
 
     /**
-     * Creates a lead without an election, for tests and for other {@link LeaderElection}s.
+     * Creates a leadership without an election, for tests and for other {@link LeaderElection}s.
      *
      * @param token 1 or more
      * @param lasts the result of {@link #isValid}, called on the thread of its caller
@@ -67,17 +67,17 @@ public final class Lead {
         return token;
     }
 
-    /** Whether this lead has a token: false only at {@link Safety#CLASSIC}. */
+    /** Whether this leadership has a token: false only at {@link Safety#CLASSIC}. */
     public boolean hasToken() {
         return token > 0;
     }
 
-    /** Whether the lead is valid at this moment. Only a hint at {@link Safety#TOKENS}; guaranteed at {@link Safety#LEASED}. */
+    /** Whether the leadership is valid at this moment. Only a hint at {@link Safety#TOKENS}; guaranteed at {@link Safety#LEASED}. */
     public boolean isValid() {
         return remainingNanos() > 0;
     }
 
-    /** Returns how long the lead lasts unless extended: zero once it is over, one second for a valid lead of {@link #of}. */
+    /** Returns how long the leadership lasts unless extended: zero once it is over, one second for a valid leadership of {@link #of}. */
     public Duration remaining() {
         return Duration.ofNanos(remainingNanos());
     }
@@ -98,9 +98,9 @@ public final class Lead {
     }
 
     /**
-     * Does work under this lead's token. {@link Election#runIfLeader} uses the token of the current lead instead.
+     * Does work under this leadership's token. {@link Election#runIfLeader} uses the token of the current lead instead.
      *
-     * @throws NotLeaderException if this lead is over, even if the node has a new one; the work was then not started
+     * @throws NotLeaderException if this leadership is over, even if the node has a new one; the work was then not started
      */
     public <X extends Exception> void execute(Election.LeaderWork<X> work) throws X {
         if (!isValid()) {
@@ -113,13 +113,13 @@ public final class Lead {
         return token;
     }
 
-    /** Moves the end. Returns false if the lead is over for good. Called by one thread. */
+    /** Moves the end. Returns false if the leadership is over for good. Called by one thread. */
     boolean extend(long nanos) {
         End known = end.get();
         return known != null && end.compareAndSet(known, End.at(nanos));
     }
 
-    /** Ends the lead for good. Allocates nothing. */
+    /** Ends the leadership for good. Allocates nothing. */
     void end() {
         end.set(null);
     }

@@ -11,10 +11,10 @@ import java.util.Optional;
  * <p>Thread-safe. Only {@link #awaitLeader} blocks.
  */
 public interface LeaderElection {
-    /** Whether this node leads at this moment. The lead may end before the next line runs: only its token protects a write. */
+    /** Whether this node leads at this moment. The leadership may end before the next line runs: only its token protects a write. */
     boolean isLeader();
 
-    /** The lead of this node, or empty if it does not lead at this moment. */
+    /** The leadership of this node, or empty if it does not lead at this moment. */
     Optional<Lead> lead();
 
     /** The leader that this node knows now. */

@@ -148,7 +148,7 @@ public final class Members {
         unlessRefused(client.change(new MemberRequest.Add(NodeId.of(id), address, Roster.Role.VOTER, force), progress));
     }
 
-    /** Removes a node. One that leads hands the lead over first. Returns when a majority has stored that. */
+    /** Removes a node. One that leads transfers the leadership first. Returns when a majority has stored that. */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
         unlessRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));
     }

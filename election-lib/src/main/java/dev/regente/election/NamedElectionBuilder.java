@@ -36,10 +36,10 @@ public final class NamedElectionBuilder {
     }
 
     /**
-     * Ranks the voters of the cluster by {@link Spread}, so that each is the principal of its share of all elections, and the
+     * Ranks the voters of the cluster by {@link Spread}, so that each is the preferred leader of its share of all elections, and the
      * share of a node that is down is spread evenly over the others. Call it on all nodes or on none.
      *
-     * <p>The {@link #preemption} policy decides whether a principal that returns takes its share back; with {@link
+     * <p>The {@link #preemption} policy decides whether a preferred leader that returns takes its share back; with {@link
      * Preemption#sticky} it does not.
      */
     public NamedElectionBuilder spread() {

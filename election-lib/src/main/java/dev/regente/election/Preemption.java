@@ -18,7 +18,7 @@ public final class Preemption {
         return new Preemption(dev.regente.election.protocol.PreemptionPolicy.sticky(), "sticky");
     }
 
-    /** A node of higher rank asks for the lead after it has followed with a stable connection for this long. */
+    /** A node of higher rank asks for the leadership after it has followed with a stable connection for this long. */
     public static Preemption afterStable(Duration holdDown) {
         long nanos = Durations.nanos(holdDown);
         return new Preemption(

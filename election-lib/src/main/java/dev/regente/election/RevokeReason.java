@@ -1,14 +1,14 @@
 package dev.regente.election;
 
-/** The reason why a lead ended. */
+/** The reason why a leadership ended. */
 public enum RevokeReason {
-    /** No majority answered before the lead ran out. */
+    /** No majority answered before the leadership ran out. */
     QUORUM_LOST,
-    /** The lead was handed to another node. */
+    /** The leadership was handed to another node. */
     HANDED_OFF,
-    /** The lead was given up on request. */
+    /** The leadership was given up on request. */
     STEPPED_DOWN,
-    /** A follower had promised a higher term; a lead with a new token follows at once. */
+    /** A follower had promised a higher term; a leadership with a new token follows at once. */
     RENEWED,
     /** The machine was suspended, or its clocks stood still: the lease may be over. */
     CLOCK_GAP,

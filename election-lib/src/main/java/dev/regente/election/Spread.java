@@ -12,7 +12,7 @@ public final class Spread {
     private Spread() {}
 
     /**
-     * The rank of a node for a name: from 0 for the last choice to the number of nodes less one for the principal.
+     * The rank of a node for a name: from 0 for the last choice to the number of nodes less one for the preferred leader.
      *
      * @param name of the election
      * @param node one of the nodes

@@ -70,8 +70,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Lets a node of higher rank that was away request the lead again, as {@link
-     * dev.regente.election.Preemption#afterStable}. By default the lead stays where it is.
+     * Lets a node of higher rank that was away request the leadership again, as {@link
+     * dev.regente.election.Preemption#afterStable}. By default the leadership stays where it is.
      */
     public SimulatedCluster afterStable(Duration stable) {
         holdDown = stable;

@@ -30,7 +30,7 @@ public interface FencingGuard {
     /**
      * Does work under a token, and remembers the token even if the work fails. May be nested in work under the same token.
      *
-     * @param token of the lead, 1 or more
+     * @param token of the leadership, 1 or more
      * @throws StaleTokenException if a larger token was seen; the work was not started
      * @throws IllegalStateException if this thread is inside work under a smaller token
      * @throws java.io.UncheckedIOException if the guard cannot read or write its own record; the work was not started

@@ -108,12 +108,12 @@ public final class Counters implements ElectionMetrics {
         return sums(elections);
     }
 
-    /** Returns the number of leads of this node that began. */
+    /** Returns the number of leaderships of this node that began. */
     public long leads() {
         return leads.sum();
     }
 
-    /** Returns the number of leads of this node that ended, by reason. */
+    /** Returns the number of leaderships of this node that ended, by reason. */
     public Map<String, Long> endedLeads() {
         return sums(endedLeads);
     }
@@ -133,7 +133,7 @@ public final class Counters implements ElectionMetrics {
         return pauses.count();
     }
 
-    /** Returns the number of acknowledged rounds that extended a lead of this node. */
+    /** Returns the number of acknowledged rounds that extended a leadership of this node. */
     public long extensions() {
         return slack.count();
     }

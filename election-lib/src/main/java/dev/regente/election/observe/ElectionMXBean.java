@@ -35,6 +35,6 @@ public interface ElectionMXBean {
     /** Hands off the lead to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
     String handOff(int target);
 
-    /** Gives up the lead, if this node has it, and is no candidate for this long. */
+    /** Gives up the leadership, if this node has it, and is no candidate for this long. */
     void stepDown(long millis);
 }

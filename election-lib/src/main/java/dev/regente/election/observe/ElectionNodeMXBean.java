@@ -35,6 +35,6 @@ public interface ElectionNodeMXBean {
     /** Hands off this lead to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
     String handOff(String election, int target);
 
-    /** Gives up this lead, if this node has it, and is no candidate for {@code millis}. Returns false if the election is not open. */
+    /** Gives up this leadership, if this node has it, and is no candidate for {@code millis}. Returns false if the election is not open. */
     boolean stepDown(String election, long millis);
 }

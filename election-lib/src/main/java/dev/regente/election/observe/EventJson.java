@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>{@code event} is {@code started}, {@code suspect} and {@code trust} (with {@code peer}), {@code leader}, {@code elected},
  * {@code revoked}, or {@code explain} for all others. {@code leader} and {@code term} are those known after the event, {@code
- * token} is that of the lead that begins or ends. The formatter remembers the leader, so use one for each election. Not
+ * token} is that of the leadership that begins or ends. The formatter remembers the leader, so use one for each election. Not
  * thread-safe.
  */
 public final class EventJson {

@@ -68,7 +68,7 @@ public final class ScheduledJob {
     private volatile @Nullable String formerName;
     /** Why no slot can run now, or null. */
     private volatile @Nullable String trouble;
-    /** The slots of the schedule count after this moment. Read once in each lead, and null before. */
+    /** The slots of the schedule count after this moment. Read once in each leadership, and null before. */
     private @Nullable Instant scheduleSince;
 
     private long scheduleToken;
@@ -412,7 +412,7 @@ public final class ScheduledJob {
     }
 
     /**
-     * Handles a last slot with a larger token. Either this lead is over and the node does not know it yet; or tokens began anew, since
+     * Handles a last slot with a larger token. Either this leadership is over and the node does not know it yet; or tokens began anew, since
      * all nodes have lost their data directories, or have none.
      */
     private void refuse(Slot last, LeaderElection election, Lead lead) {

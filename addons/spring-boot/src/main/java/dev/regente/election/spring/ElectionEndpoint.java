@@ -25,7 +25,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.lang.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
-/** The actuator's endpoint {@code election}: the state of the election and of the jobs, a hand-off, and a run at once. */
+/** The actuator's endpoint {@code election}: the state of the election and of the jobs, a leadership transfer, and a run at once. */
 @Endpoint(id = "election")
 public final class ElectionEndpoint {
     private static final long HAND_OFF_SECONDS = 10;
@@ -99,7 +99,7 @@ public final class ElectionEndpoint {
 
     /**
      * Gives the lead to another node. Waits first until running {@link LeaderOnly} methods have ended, for at most {@code
-     * regente.stop-timeout}; if one still runs then, this node keeps the lead.
+     * regente.stop-timeout}; if one still runs then, this node keeps the leadership.
      *
      * @param target its number; without it, the best follower
      */

@@ -19,7 +19,7 @@ import java.lang.annotation.Target;
  * The slots are stored in the application's database, or in the directory {@code regente.slots}. If the application itself calls
  * the method, it runs at once on the leader, outside the slots.
  *
- * <p>When the application stops, it keeps the lead until running methods have ended, for at most {@code regente.stop-timeout}.
+ * <p>When the application stops, it keeps the leadership until running methods have ended, for at most {@code regente.stop-timeout}.
  *
  * <p>The method must return {@code void} and be called from outside its bean, as with every annotation that Spring
  * intercepts. Its token is in {@code LeaderElection.lead()}.

@@ -13,13 +13,13 @@ import dev.regente.election.RevokeReason;
  * }</pre>
  *
  * <p>Listeners are called one after the other, in the order of the changes. If a listener for {@link Elected} throws an
- * exception, this node gives up the lead, so that another node does the work.
+ * exception, this node gives up the leadership, so that another node does the work.
  */
 public sealed interface LeadershipEvent {
-    /** This node leads. The lead may be over when the event arrives: check {@code lead.isValid()}. */
+    /** This node leads. The leadership may be over when the event arrives: check {@code lead.isValid()}. */
     record Elected(Lead lead) implements LeadershipEvent {}
 
-    /** A lead of this node has ended. Follows the {@link Elected} event of that lead. */
+    /** A leadership of this node has ended. Follows the {@link Elected} event of that leadership. */
     record Revoked(Lead lead, RevokeReason reason) implements LeadershipEvent {}
 
     /** This node knows another leader, or none. */

@@ -11,7 +11,7 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * An election for tests, of node 1, which leads, follows and loses the lead when the test says so. It opens no port, starts
+ * An election for tests, of node 1, which leads, follows and loses the leadership when the test says so. It opens no port, starts
  * no thread and never waits.
  *
  * <pre>{@code
@@ -89,7 +89,7 @@ public final class FakeElection implements LeaderElection {
     }
 
     /**
-     * Ends the lead of this node after the code under test has checked this many more times whether it leads: for code
+     * Ends the leadership of this node after the code under test has checked this many more times whether it leads: for code
      * that checks once and acts later. Every check counts, {@link Lead#isValid} too.
      */
     public synchronized FakeElection loseLeadAfter(int questions) {
