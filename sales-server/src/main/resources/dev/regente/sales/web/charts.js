@@ -91,7 +91,7 @@ export function ranking(parent, entries, title) {
   const all = expanded.has(parent) || entries.length <= FIRST_ROWS;
   const rows = entries.slice(0, all ? entries.length : FIRST_ROWS).map((entry) => {
     const fill = make('span', { class: 'fill' });
-    fill.style.width = (Number(entry.total) / most) * 100 + '%';
+    fill.style.width = (Math.max(Number(entry.total), 0) / most) * 100 + '%';
     const sales = entry.count === 1 ? say('rank.one') : say('rank.many', number(entry.count));
     const first = entry.total === entries[0].total && entry.count > 0;
     return make('tr', { class: first ? 'first' : null },

@@ -33,9 +33,9 @@ function lastState() {
   if (last.recorded) return ['recorded', say('last.recorded', amount)];
   const kept = waiting(last.item.cpf).find((one) => one.sale.id === last.item.sale.id);
   if (kept?.refused) return ['refused', say('last.refused', amount, problem(kept.refused))];
-  if (!trouble) return ['', say('last.sending', amount)];
+  if (!trouble && navigator.onLine) return ['', say('last.sending', amount)];
   // the server's own sentence would speak of nodes
-  const why = hasText('problem.' + trouble.reason) ? problem(trouble) : say('problem.no-coordinator');
+  const why = trouble && hasText('problem.' + trouble.reason) ? problem(trouble) : say('problem.no-coordinator');
   return ['waits', say('last.waits', amount, why)];
 }
 

@@ -127,6 +127,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
     void writeVisible(Test test, long seed, Wire wire) throws IOException {
         wire.text(kernel)
                 .flag(successorOnly)
+                .constant(follows)
                 .text(test.scenario(seed).name())
                 .text(test.scenario(seed).text())
                 .flag(test.randomIds())
@@ -143,6 +144,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
     static Lab readVisible(Wire wire) throws IOException {
         String kernel = wire.text();
         boolean successorOnly = wire.flag();
+        FollowCheck.Rule follows = wire.constant(FollowCheck.Rule.class);
         ScenarioSource scenario = new ScenarioSource(wire.text(), wire.text());
         boolean randomIds = wire.flag();
         List<ScenarioSetting> settings = new ArrayList<>();
@@ -156,7 +158,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         Text none = new Text("", "");
         Test test = new Test(
                 1, none, none, 0, List.of(scenario), settings, 1, randomIds, Leader.NOT_ASKED, -1, sales, null, false);
-        return new Lab("", none, kernel, successorOnly, FollowCheck.Rule.ANY, List.of(test));
+        return new Lab("", none, kernel, successorOnly, follows, List.of(test));
     }
 
     /**

@@ -246,7 +246,8 @@ class Playground {
     if (this.run.film.whole && !tried.size) return this.setup.lacksRules && this.run.course.over && this.time >= this.run.film.end - 1 ? words.compare[this.setup.chosen.rules] : "";
     if (!this.setup.recovers) return tried.has("past") ? say("free") : this.time < this.run.film.end - 1 ? say("lose") : say("past");
     if (this.run.film.cutsAt(this.time).length) return say("heal");
-    if (!tried.has("kill")) return leaders.length ? say("kill", leaders[0]) : say("wait");
+    this.run.film.hadLeader ||= leaders.length > 0;
+    if (!tried.has("kill")) return leaders.length ? say("kill", leaders[0]) : this.run.film.hadLeader ? "" : say("wait");
     if (!leaders.length) return say("killed");
     if (!tried.has("restart") && down) return say("restart", down.id);
     return say(["cut", "lose", "past"].find(each => !tried.has(each)) || "free");
