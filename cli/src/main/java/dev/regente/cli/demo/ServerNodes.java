@@ -47,7 +47,7 @@ final class ServerNodes implements Nodes {
         Set<Integer> ports = new LinkedHashSet<>();
         for (int i = 0; first.isPresent() && i < size; i++) {
             int port = first.getAsInt() + i;
-            try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getByName("127.0.0.1"))) {
+            try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 ports.add(probe.getLocalPort());
             } catch (BindException e) {
                 throw new IOException(

@@ -19,7 +19,7 @@ class DemoIT {
     @Test
     void givenPortIsUsedIfFreeAndNamedIfTaken() throws Exception {
         int port;
-        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"))) {
+        try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = taken.getLocalPort();
             StringWriter out = new StringWriter();
             Demo.Settings settings = new Demo.Settings(3, "bully", 10, 4, 100);

@@ -1,5 +1,7 @@
 package dev.regente.cli.sales;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.regente.cli.Main;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
@@ -21,10 +23,8 @@ class DemoPicturesIT extends PagesFixture {
         try {
             String address = "http://127.0.0.1:" + port;
             BufferedReader output = demo.inputReader();
-            output.lines()
-                    .filter(line -> line.contains(address + "/cluster"))
-                    .findFirst()
-                    .orElseThrow();
+            assertThat(output.lines().anyMatch(line -> line.contains(address + "/cluster")))
+                    .isTrue();
             sell(address);
             manage(address);
             killLeader(address);

@@ -34,6 +34,11 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
     }
 
     private static boolean isOfDatabase(ElectionStartException start) {
-        return start.getCause() != null && start.getCause().getCause() instanceof SQLException;
+        for (Throwable cause = start; cause != null; cause = cause.getCause()) {
+            if (cause instanceof SQLException) {
+                return true;
+            }
+        }
+        return false;
     }
 }
