@@ -54,6 +54,8 @@ const Explained = {
     "waits-for-barrier": ["waits {remainingMillis} ms before it asks for votes, until the lease of {barrier} is surely over", "espera {remainingMillis} ms antes de pedir votos, até que a concessão de {barrier} tenha acabado com certeza"],
     "runs": ["runs {elections} elections", "conduz {elections} eleições"],
     "halted": ["takes part in nothing more", "não participa de mais nada"],
+    "callback-stuck": ["waits for a callback of the application that does not return", "espera um callback da aplicação que não retorna"],
+    "prints": ["prints: {}", "imprime: {}"],
     "leads": ["leads with token {token}", "lidera com o token {token}"],
     "follows": ["follows {leader} in term {term}", "segue {leader} no mandato {term}"],
     "no-leader": ["knows no leader", "não conhece líder"],
