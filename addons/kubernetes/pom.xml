@@ -12,6 +12,7 @@
 
   <artifactId>election-kubernetes</artifactId>
   <name>Regente leader election on Kubernetes Leases</name>
+  <description>Leader election with fencing tokens on Kubernetes Lease objects</description>
 
   <properties>
     <!-- the tests share one API server -->

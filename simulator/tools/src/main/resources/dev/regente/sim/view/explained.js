@@ -55,7 +55,7 @@ const Explained = {
     "runs": ["runs {elections} elections", "conduz {elections} eleições"],
     "halted": ["takes part in nothing more", "não participa de mais nada"],
     "callback-stuck": ["waits for a callback of the application that does not return", "espera um callback da aplicação que não retorna"],
-    "prints": ["prints: {}", "imprime: {}"],
+    "prints": ["prints: {text}", "imprime: {text}"],
     "leads": ["leads with token {token}", "lidera com o token {token}"],
     "follows": ["follows {leader} in term {term}", "segue {leader} no mandato {term}"],
     "no-leader": ["knows no leader", "não conhece líder"],
