@@ -75,7 +75,7 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets a database confirm leaders, and not a majority of voters: any number of equal instances take part, from one to 64, which may
+     * Lets a database confirm leaders, and not a majority of voters: up to 64 equal instances take part, which may
      * come and go. The node then needs no number, no peers and no directory.
      */
     public ElectionBuilder register(JdbcRegister database) {

@@ -14,8 +14,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A relational database that confirms leaders, for any number of equal instances that share it: each election has a row, and who has
- * changed it leads. The candidates find each other there too.
+ * A relational database that confirms leaders, for up to 64 equal instances that share it: each election has a row, and its
+ * holder leads. The candidates find each other there too.
  *
  * <pre>{@code
  * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
