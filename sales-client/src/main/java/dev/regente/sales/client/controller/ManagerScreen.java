@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The manager's menu: reports with the numbers of the original program, followed by later additions. */
+/** The manager's menu: reports, voids and accounts. */
 final class ManagerScreen implements Menu.Screen {
     private final SalesClient client;
     private final Dialog dialog;

@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "shrink",
         description =
-                "Finds the smallest run in which the same property is broken, and tells what led to it. The best so far"
-                        + " is in the file at any moment. Exit status 0 if there is such a run, 2 if the input is wrong or nothing"
-                        + " is broken in it.",
+                "Finds a small run that violates the same property, and prints what led to the violation. The output file"
+                        + " always has the smallest run found. Exit status 0, or 2 if the input is wrong or violates nothing.",
         mixinStandardHelpOptions = true)
 final class ShrinkCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A .run file.")
@@ -52,7 +51,7 @@ final class ShrinkCommand extends SimSubcommand {
         AtomicBoolean saved = new AtomicBoolean();
         Thread stopped = new Thread(() -> {
             if (saved.get()) {
-                err.println("stopped; the best so far is in " + target);
+                err.println("stopped; the smallest run found is in " + target);
                 err.flush();
             }
         });

@@ -5,37 +5,37 @@ import java.util.Locale;
 /** A bound of a state space. */
 public enum Bound {
     /** Number of nodes; 0 for the number in the scenario. */
-    NODES(0, "N", "How many nodes."),
+    NODES(0, "N", "Number of nodes."),
     /** Number of lost messages. Unless the network is FIFO, a message that is never delivered is lost anyway. */
-    LOSSES(0, "N|any", "How many messages are taken away."),
+    LOSSES(0, "N|any", "Lost messages (0); a set network has no such limit."),
     /** Number of messages that are delivered again. */
-    DUPLICATES(0, "N|any", "How many messages are delivered again."),
+    DUPLICATES(0, "N|any", "Duplicated messages (0); a set network has no such limit."),
     /** Number of crashes. */
-    CRASHES(0, "N", "How many processes end."),
+    CRASHES(0, "N", "Crashes (1 for the library's election, else 0)."),
     /** Number of restarts; by default the number of crashes and lost disks. */
-    RESTARTS(-1, "N", "How many begin anew; as many as end, unless given."),
+    RESTARTS(-1, "N", "Restarts (one for each crash and each lost or old disk)."),
     /** Number of lost disks; the process ends, too. */
-    WIPES(0, "N", "How many disks are lost, with the process."),
+    WIPES(0, "N", "Crashes that lose the disk (0)."),
     /** The highest term. */
-    TERMS(2, "N", "The highest term."),
+    TERMS(2, "N", "The highest term (2)."),
     /** Number of timer expiries, over all timers; -1 for any number. */
-    TIMERS(-1, "N|any", "How often timers run out, all together."),
+    TIMERS(-1, "N|any", "Timer expiries, over all nodes (any)."),
     /** Number of clock jumps. */
-    TICKS(0, "N", "How often the clock jumps."),
+    TICKS(0, "N", "Clock jumps (0)."),
     /** Length of a clock jump in milliseconds; 0 for half of the timeout or the lease, whichever is longer. */
-    TICK_MILLIS(0, "MS", "How far it jumps."),
+    TICK_MILLIS(0, "MS", "Length of a clock jump (half of the timeout or the lease, whichever is longer)."),
     /** Clock drift in millionths, fast or slow, chosen for each node in each jump. */
-    DRIFT_PPM(0, "PPM", "How many millionths clocks are fast or slow, chosen for each node in each jump."),
+    DRIFT_PPM(0, "PPM", "Clock drift, fast or slow, chosen for each node in each jump (0)."),
     /** Number of connections that open or close after the start. */
-    LINKS(0, "N", "How often a node hears of a connection."),
+    LINKS(0, "N", "Connections that open or close (0)."),
     /** Number of requests of the application, such as a hand-off or a sale. */
-    ASKS(0, "N", "How often the application asks for something."),
+    ASKS(0, "N", "Requests of the application, such as a leadership transfer or a sale (0)."),
     /** Number of different values that the application writes, such as sales. */
-    VALUES(1, "N", "How many values are written, such as sales."),
+    VALUES(1, "N", "Different values that are written, such as sales (1)."),
     /** Whether writes take time (1), so that a crash may lose them, or are durable at once (0). */
-    SLOW_DISK(1, "0|1", "Whether writes take a while."),
+    SLOW_DISK(1, "0|1", "1: a write completes in a step of its own, and a crash may lose it; 0: at once (1)."),
     /** Number of disks that return from an older copy; the process ends, too. */
-    RETURNS(0, "N", "How many disks return from older copies, with the process.");
+    RETURNS(0, "N", "Crashes after which the disk is an older copy (0).");
 
     private final int standard;
     private final String form;
