@@ -77,6 +77,7 @@ class EmbeddingExampleIT {
         for (int id = 1; id <= 3; id++) {
             start(id, classPath, "Worker", Integer.toString(id), peers, shared.toString());
         }
+        Votes.awaitThree(shared, "node");
         Path work = shared.resolve("work.txt");
         int first = awaitWriterOtherThan(0, work);
         processes.remove(first).destroyForcibly().waitFor();
@@ -104,6 +105,7 @@ class EmbeddingExampleIT {
         for (int id = 1; id <= 3; id++) {
             start(id, classPath, "TicketServer", "" + id, peers, directory.toString(), "" + basePort);
         }
+        Votes.awaitThree(directory, "tickets");
         List<Integer> numbers = new ArrayList<>();
         int first = awaitNumbers(20, basePort, numbers);
         processes.remove(first).destroyForcibly().waitFor();

@@ -77,6 +77,7 @@ class NodeCommandIT {
         peers = FreePorts.peers(3);
         try (ProcessCluster nodes = new ProcessCluster(directory, 3, this::command).listener(this::recordLeader)) {
             nodes.startAll();
+            Votes.awaitThree(directory, "n");
             int first = awaitAgreement(nodes.ids());
             nodes.kill(first);
             leaders.remove(first);

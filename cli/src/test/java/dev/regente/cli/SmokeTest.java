@@ -65,7 +65,8 @@ class SmokeTest {
                 new ProcessCluster(dir, 3, id -> regente(node, "--id", id, "--data", dir.resolve("n" + id)))) {
             nodes.listener((id, text) -> lines.add(new Line(id, text))).startAll();
             int first = await("\"event\":\"elected\"", 0);
-            lines.clear();
+            Votes.awaitThree(dir, "n");
+            // the lines stay: on a busy machine, another node may have been elected already
             nodes.kill(first);
             assertThat(await("\"event\":\"elected\"", first)).isIn(nodes.ids());
         }

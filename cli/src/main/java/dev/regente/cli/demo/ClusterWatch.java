@@ -21,7 +21,7 @@ final class ClusterWatch {
     private static final long PERIOD_MILLIS = 100;
 
     /** The state that a node reported last; the leader is 0 if the node knows none. */
-    record View(int leader, long term, boolean serving, long lastIndex) {}
+    record View(int leader, long term, boolean serving, long lastIndex, boolean mayVote) {}
 
     /** The first time that a node was seen to coordinate in a term. */
     record Lead(long atNanos, int node, long term) {}
@@ -56,7 +56,7 @@ final class ClusterWatch {
             int leader = answer.path("leader").asInt(0);
             long term = answer.path("term").asLong();
             boolean serving = answer.path("serving").asBoolean();
-            views.put(id, new View(leader, term, serving, lastIndex));
+            views.put(id, new View(leader, term, serving, lastIndex, !answer.hasNonNull("noVote")));
             if (leader == id && serving && leads.stream().noneMatch(lead -> lead.node() == id && lead.term() == term)) {
                 leads.add(new Lead(System.nanoTime(), id, term));
             }
@@ -85,10 +85,15 @@ final class ClusterWatch {
         return List.copyOf(leads);
     }
 
-    /** Whether all nodes answer and follow this leader, and it serves. */
+    /** Whether all nodes answer and may vote. Until then a new cluster does not survive the loss of its leader. */
+    boolean allMayVote() {
+        return views.size() == nodes.ids().size() && views.values().stream().allMatch(View::mayVote);
+    }
+
+    /** Whether all nodes answer, may vote and follow this leader, and it serves. */
     boolean allFollow(int leader) {
         return coordinator().equals(OptionalInt.of(leader))
-                && views.size() == nodes.ids().size()
+                && allMayVote()
                 && views.values().stream().allMatch(view -> view.leader() == leader);
     }
 

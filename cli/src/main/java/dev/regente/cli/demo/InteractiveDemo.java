@@ -40,7 +40,7 @@ final class InteractiveDemo {
     /** Runs until the user quits or the input ends. */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
-        watch.await(seen -> seen.coordinator().isPresent() || !nodes.allRun(), START_TIMEOUT);
+        watch.await(seen -> (seen.coordinator().isPresent() && seen.allMayVote()) || !nodes.allRun(), START_TIMEOUT);
         if (watch.coordinator().isEmpty()) {
             throw new IOException(text("no-cluster", START_TIMEOUT.toSeconds()));
         }

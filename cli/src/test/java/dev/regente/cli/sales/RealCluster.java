@@ -88,6 +88,9 @@ public final class RealCluster implements AutoCloseable {
                 servers.processes().start(id); // the principal first: it need not take over from another
             }
             awaitSampleData();
+            // a node that started late gets its vote only while both others run
+            await("all nodes may vote", () -> client().status().stream()
+                    .allMatch(view -> view.answered() && !view.cluster().hasNonNull("noVote")));
             return this;
         } catch (Throwable e) {
             processes().ids().forEach(id -> System.out.println(processes().lastLines(id)));
