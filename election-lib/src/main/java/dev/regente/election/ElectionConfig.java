@@ -73,7 +73,7 @@ public record ElectionConfig(
         @Nullable LeaseStore leaseStore) {
     static final Duration DEFAULT_CLOCK_TOLERANCE = Duration.ofSeconds(10);
     static final String ALL_MAY_LEAD =
-            "every candidate of a register may lead; use eligibleWhen for a node that must not";
+            "every candidate of a lease store may lead; use eligibleWhen for a node that must not";
     private static final long MARGIN_NANOS = 1_000_000;
     private static final int MAX_TESTED_VOTERS = 9;
     private static final Duration MIN_HEARTBEAT = Duration.ofMillis(1);
@@ -117,13 +117,13 @@ public record ElectionConfig(
                 "the data directory has no name: was a variable of the shell empty?");
         Address.parse(bind);
         if (leaseStore != null) {
-            check(safety != Safety.CLASSIC, "safety: with a register it is TOKENS or LEASED");
+            check(safety != Safety.CLASSIC, "safety: with a lease store it is TOKENS or LEASED");
             check(
                     preemption.toProtocol().kind() != PreemptionPolicy.Kind.AFTER_STABLE,
-                    "preemption: with a register a leader leads until it ends or hands over; use handOff");
+                    "preemption: with a lease store a leader leads until it stops or transfers the leadership; use handOff");
             check(
                     !asksBeforeHandOff,
-                    "asksBeforeHandOff: not with a register; call handOff when the application is ready");
+                    "asksBeforeHandOff: not with a lease store; call handOff when the application is ready");
         }
     }
 

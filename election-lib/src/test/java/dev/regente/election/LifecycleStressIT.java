@@ -3,6 +3,7 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.regente.election.observe.Health;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -178,8 +179,16 @@ class LifecycleStressIT {
             began.await();
             assertThat(election.handOff(0).get().done()).isFalse();
             await(() -> election.explain().toString().contains("onElected has not returned"));
+            await(() -> Health.whyNotReady(election).orElse("").startsWith("a callback is stuck: onElected"));
+            if (Boolean.getBoolean("regente.long")) {
+                election.stepDown(Duration.ofMillis(1));
+                await(() -> Health.whyNotLive(election).orElse("").startsWith("callback-stuck"));
+            }
             release.release(Integer.MAX_VALUE);
             await(() -> !election.explain().toString().contains("callbackStuck"));
+            await(() -> Health.whyNotReady(election)
+                    .or(() -> Health.whyNotLive(election))
+                    .isEmpty());
         }
     }
 
