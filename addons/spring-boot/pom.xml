@@ -114,6 +114,7 @@
             <excludes>
               <!-- an annotation's new element with a default breaks nobody, but japicmp takes it for an abstract method -->
               <exclude>dev.regente.election.spring.LeaderOnly#silenceLimit()</exclude>
+              <exclude>dev.regente.election.spring.LeaderOnly#group()</exclude>
             </excludes>
           </parameter>
         </configuration>
@@ -161,6 +162,18 @@
         <dependency>
           <groupId>dev.regente</groupId>
           <artifactId>test-support</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>org.springframework</groupId>
+          <artifactId>spring-jms</artifactId>
+          <version>6.2.19</version>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.activemq</groupId>
+          <artifactId>activemq-broker</artifactId>
+          <version>6.1.8</version>
+          <scope>test</scope>
         </dependency>
       </dependencies>
     </profile>

@@ -83,7 +83,7 @@ final class OverdueSlots {
             if (overdue > 0 && count == 0) {
                 LOG.warn(
                         "{}: no node has run the slot {}, and this one does not lead. Does the leader have this job, with"
-                                + " the same schedule? Instances with different jobs need different cluster names",
+                                + " the same schedule? Instances with different jobs need job groups or other cluster names",
                         job,
                         next);
             }

@@ -16,7 +16,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.availability.ApplicationAvailability;
-import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -50,26 +49,33 @@ public class ElectionAutoConfiguration {
             ElectionProperties properties,
             Environment environment,
             LeadershipEvents events,
-            ApplicationAvailability availability,
-            ObjectProvider<EligibilityCheck> checks,
+            ApplicationEligibility eligibility,
             ObjectProvider<ElectionMetrics> metrics,
             ObjectProvider<ElectionCustomizer> customizers,
             ObjectProvider<LeaderOnlyJobs> jobs,
+            ObjectProvider<LeaderOnlyComponents> componentBeans,
             ObjectProvider<DataSource> databases) {
         LeaderOnlyJobs work = jobs.getIfAvailable();
+        LeaderOnlyComponents components = componentBeans.getIfAvailable();
         boolean stepsDown = properties.safety() != Safety.CLASSIC;
         ElectionBuilder builder = builderWith(properties, environment, databases)
                 .onElected(lead -> {
+                    if (components != null) {
+                        components.wake();
+                    }
                     try {
                         events.elected(lead);
                     } catch (Throwable e) {
                         if (stepsDown && work != null) {
-                            work.endWith(lead);
+                            work.mainGroup().endWith(lead);
                         }
                         throw e;
                     }
                 })
                 .onRevoked((lead, reason) -> {
+                    if (components != null) {
+                        components.wake();
+                    }
                     if (work != null) {
                         work.leadEnded(reason);
                     }
@@ -77,11 +83,30 @@ public class ElectionAutoConfiguration {
                 })
                 .onLeaderChanged(events::leaderChanged);
         if (stepsDown) {
-            builder.stepDownWhenOnElectedFails().eligibleWhen(() -> eligibility(availability, checks));
+            builder.stepDownWhenOnElectedFails().eligibleWhen(() -> {
+                Eligibility own = components == null ? Eligibility.eligible() : components.eligibility();
+                return own.verdict() == Eligibility.Verdict.ELIGIBLE ? eligibility.check() : own;
+            });
         }
         metrics.forEach(builder::metrics);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         return builder.build();
+    }
+
+    @Bean
+    ApplicationEligibility regenteEligibility(
+            ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+        return new ApplicationEligibility(availability, checks);
+    }
+
+    @Bean
+    GroupNodeFactory regenteGroupNodes(
+            LeaderElection election,
+            ObjectProvider<DataSource> databases,
+            ElectionProperties properties,
+            Environment environment,
+            ApplicationEligibility eligibility) {
+        return new GroupNodeFactory(election, databases, properties, environment, eligibility);
     }
 
     @Bean
@@ -143,19 +168,5 @@ public class ElectionAutoConfiguration {
             builder.security(Security.key(settings.file("regente.key", properties.key())));
         }
         return properties.insecure() ? builder.insecure() : builder;
-    }
-
-    private static Eligibility eligibility(
-            ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) throws Exception {
-        if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
-            return Eligibility.notEligible("the application is not ready");
-        }
-        for (EligibilityCheck check : checks.orderedStream().toList()) {
-            Eligibility answer = check.check();
-            if (answer.verdict() != Eligibility.Verdict.ELIGIBLE) {
-                return answer;
-            }
-        }
-        return Eligibility.eligible();
     }
 }

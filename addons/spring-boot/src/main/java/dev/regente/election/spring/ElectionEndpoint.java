@@ -72,6 +72,18 @@ public final class ElectionEndpoint {
             all.put(method.name(), job);
         }
         state.put("jobs", all);
+        if (!jobs.groupElections().isEmpty()) {
+            Map<String, Object> groups = new LinkedHashMap<>();
+            jobs.groupElections()
+                    .forEach((name, group) -> groups.put(
+                            name,
+                            Map.of(
+                                    "isLeader",
+                                    group.isLeader(),
+                                    "explanation",
+                                    group.explain().toString())));
+            state.put("groups", groups);
+        }
         return state;
     }
 
@@ -98,7 +110,7 @@ public final class ElectionEndpoint {
     }
 
     /**
-     * Gives the lead to another node. Waits first until running {@link LeaderOnly} methods have ended, for at most {@code
+     * Gives the lead to another node. Waits first until {@link LeaderOnly} components and methods have ended, for at most {@code
      * regente.stop-timeout}; if one still runs then, this node keeps the leadership.
      *
      * @param target its number; without it, the best follower
@@ -109,7 +121,8 @@ public final class ElectionEndpoint {
             return refusal("this application has no election of the starter");
         }
         try {
-            HandOffResult result = jobs.handOver(() -> election.handOff(target == null ? 0 : target))
+            HandOffResult result = jobs.mainGroup()
+                    .handOver(() -> election.handOff(target == null ? 0 : target))
                     .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             return result.done()
                     ? Map.of("done", true, "leader", result.target().number())
@@ -119,32 +132,33 @@ public final class ElectionEndpoint {
         }
     }
 
-    /** Runs a job at once, outside its slots, if this node leads and does not run it already. Does not wait for its end if the application schedules tasks. */
+    /** Runs a job at once, outside its slots, if this node leads it and does not run it already. Does not wait for its end if the application schedules tasks. */
     @WriteOperation
     @SuppressWarnings("FutureReturnValueIgnored") // a failure is in the log of the scheduler
     public Map<String, Object> run(@Selector String job) {
-        LeaderElection election = elections.getIfUnique();
-        if (election == null || !election.isLeader()) {
+        LeaderOnlyMethod method = jobs.jobs().stream()
+                .filter(each -> each.name().equals(job))
+                .findFirst()
+                .orElse(null);
+        if (method == null) {
+            return refusal("there is no job '" + job + "', only "
+                    + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
+        }
+        if (!method.group().leads()) {
             return refusal(
-                    election == null
-                            ? "there is no election"
-                            : election.leadership()
+                    method.group() != jobs.mainGroup()
+                            ? "ask the instance that leads the group of " + job
+                            : elections
+                                    .getObject()
+                                    .leadership()
                                     .leader()
                                     .map(leader -> "ask node " + leader.number() + ", which leads")
                                     .orElse("no leader is known"));
         }
-        for (LeaderOnlyMethod method : jobs.jobs()) {
-            if (method.name().equals(job)) {
-                TaskScheduler scheduler = jobs.scheduler();
-                boolean begins = method.runNow(
-                        scheduler == null ? Runnable::run : work -> scheduler.schedule(work, Instant.now()));
-                return begins
-                        ? Map.of("done", true)
-                        : refusal(job + " runs on this node already: wait until it has ended");
-            }
-        }
-        return refusal("there is no job '" + job + "', only "
-                + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
+        TaskScheduler scheduler = jobs.scheduler();
+        boolean begins =
+                method.runNow(scheduler == null ? Runnable::run : work -> scheduler.schedule(work, Instant.now()));
+        return begins ? Map.of("done", true) : refusal(job + " runs on this node already: wait until it has ended");
     }
 
     private static Map<String, Object> refusal(String reason) {

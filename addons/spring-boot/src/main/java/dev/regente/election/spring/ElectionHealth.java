@@ -7,6 +7,7 @@ import dev.regente.election.observe.Health;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
@@ -17,10 +18,14 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
 
-    /** Whether this node takes part in the election. */
-    static ElectionHealth live(ObjectProvider<LeaderElection> elections) {
+    /** Whether this node takes part in the election, and in those of its job groups, which all have one node. */
+    static ElectionHealth live(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         LeaderElection election = elections.getIfUnique();
-        return of(election, election instanceof Election real ? Health.whyNotLive(real) : Optional.empty());
+        Optional<String> trouble = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
+        return of(election, trouble.or(() -> jobs.groupElections().values().stream()
+                .findAny()
+                .flatMap(Health::whyNotLive)
+                .map(why -> "job groups: " + why)));
     }
 
     /** Whether this node knows a leader and has its vote. */
@@ -31,6 +36,15 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         }
         boolean known = election == null || election.leadership().leader().isPresent();
         return of(election, known ? Optional.empty() : Optional.of("no leader is known"));
+    }
+
+    /** Returns this answer, or one that is down for a reason of the components. */
+    ElectionHealth and(
+            ObjectProvider<LeaderOnlyComponents> components, Function<LeaderOnlyComponents, Optional<String>> whyDown) {
+        return new ElectionHealth(
+                trouble.or(
+                        () -> Optional.ofNullable(components.getIfAvailable()).flatMap(whyDown)),
+                details);
     }
 
     private static ElectionHealth of(LeaderElection election, Optional<String> trouble) {
@@ -58,6 +72,16 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         }
         Optional<String> trouble =
                 details.isEmpty() ? Optional.empty() : Optional.of("jobs do not run: " + details.keySet());
+        Map<String, String> groups = new LinkedHashMap<>();
+        jobs.groupElections()
+                .forEach((name, election) -> groups.put(
+                        name,
+                        election.isLeader()
+                                ? "leads"
+                                : election.leadership().leader().isPresent() ? "follows" : "no leader"));
+        if (!groups.isEmpty()) {
+            details.put("groups", groups);
+        }
         if (!overdue.isEmpty()) {
             details.put("overdueSlots", overdue);
         }

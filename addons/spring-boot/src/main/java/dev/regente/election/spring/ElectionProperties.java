@@ -28,7 +28,7 @@ import org.springframework.boot.convert.DurationStyle;
  * @param key File with the key that the nodes share, as the command "regente key" makes it.
  * @param insecure Whether nodes on other machines may take part without a key.
  * @param slots Directory for the slots of scheduled jobs, where all nodes run on one machine. Otherwise they are kept in the application's database.
- * @param stopTimeout How long a stop of the application waits for running @LeaderOnly methods before it gives up the lead.
+ * @param stopTimeout How long a shutdown or transfer waits for @LeaderOnly work, and how long a component may take to start.
  * @param reachableAt With a database: address at which other instances reach this one, if it is not the one it listens on, such as orders-1.example.org:7101.
  * @param openPort With a database: whether instances listen and connect to each other. Without that, a killed leader is noticed only when its lease is over.
  * @param schema Schema of Regente's tables (on MySQL: database). Without it, that of the first connection.

@@ -14,8 +14,11 @@ import org.springframework.context.annotation.Bean;
 public class HealthForBoot3 {
 
     @Bean
-    HealthIndicator electionLiveHealthIndicator(ObjectProvider<LeaderElection> election) {
-        return () -> health(ElectionHealth.live(election));
+    HealthIndicator electionLiveHealthIndicator(
+            ObjectProvider<LeaderElection> election,
+            LeaderOnlyJobs jobs,
+            ObjectProvider<LeaderOnlyComponents> components) {
+        return () -> health(ElectionHealth.live(election, jobs).and(components, LeaderOnlyComponents::whyStuck));
     }
 
     @Bean
@@ -24,8 +27,8 @@ public class HealthForBoot3 {
     }
 
     @Bean
-    HealthIndicator electionJobsHealthIndicator(LeaderOnlyJobs jobs) {
-        return () -> health(ElectionHealth.jobs(jobs));
+    HealthIndicator electionJobsHealthIndicator(LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components) {
+        return () -> health(ElectionHealth.jobs(jobs).and(components, LeaderOnlyComponents::whyNotRunning));
     }
 
     private static Health health(ElectionHealth state) {

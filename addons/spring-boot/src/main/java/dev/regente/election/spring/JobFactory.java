@@ -27,6 +27,7 @@ final class JobFactory {
     private final Supplier<@Nullable SlotStore> stores;
     private final StringValueResolver properties;
     private final boolean usesDatabase;
+    private final JobGroups groups;
     /** The names of jobs by method. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
     /** The methods by the names of their jobs. */
@@ -35,7 +36,12 @@ final class JobFactory {
     private volatile boolean isLate;
 
     /** @param usesDatabase whether the election needs the database anyway, so that methods without slots may need it too */
-    JobFactory(Supplier<@Nullable SlotStore> stores, StringValueResolver properties, boolean usesDatabase) {
+    JobFactory(
+            Supplier<@Nullable SlotStore> stores,
+            StringValueResolver properties,
+            boolean usesDatabase,
+            JobGroups groups) {
+        this.groups = groups;
         this.usesDatabase = usesDatabase;
         this.stores = stores;
         this.properties = properties;
@@ -45,12 +51,16 @@ final class JobFactory {
      * Creates the jobs of these methods.
      *
      * @param all all methods of the application, for their names
-     * @param isStopping whether no slot may begin
+     * @param isScheduling whether the application calls scheduled methods
      */
-    void createJobs(Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, BooleanSupplier isStopping) {
+    void createJobs(Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, boolean isScheduling) {
         Map<LeaderOnlyMethod, SpringSchedule> schedules = new HashMap<>();
         for (LeaderOnlyMethod method : added) {
             SpringSchedule schedule = SpringSchedule.of(method.method(), method.target(), properties);
+            String group = properties.resolveStringValue(method.annotation().group());
+            boolean isScheduled =
+                    isScheduling && (schedule.hasOthers() || !schedule.slots().isEmpty());
+            method.setGroup(groups.find(group == null ? "" : group, isScheduled));
             if (schedule.slots().isEmpty()) {
                 continue;
             }
@@ -74,12 +84,12 @@ final class JobFactory {
             } else {
                 // a bean may be destroyed and created anew
                 method.setName(names.computeIfAbsent(method.description(), any -> jobName(method, all)));
-                method.setJob(job(method, schedule, store, isStopping));
+                method.setJob(job(method, schedule, store));
             }
         });
-        if (usesDatabase) {
-            added.stream().filter(method -> !schedules.containsKey(method)).forEach(this::keepCallsApart);
-        }
+        added.stream()
+                .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
+                .forEach(this::keepCallsApart);
         isLate = true;
     }
 
@@ -106,8 +116,7 @@ final class JobFactory {
         }
     }
 
-    private ScheduledJob job(
-            LeaderOnlyMethod method, SpringSchedule schedule, SlotStore store, BooleanSupplier isStopping) {
+    private ScheduledJob job(LeaderOnlyMethod method, SpringSchedule schedule, SlotStore store) {
         if (AnnotatedElementUtils.hasAnnotation(method.method(), Async.class)
                 || AnnotatedElementUtils.hasAnnotation(method.target().getClass(), Async.class)) {
             LOG.warn(
@@ -118,9 +127,14 @@ final class JobFactory {
         LeaderOnly annotation = method.annotation();
         long created = System.nanoTime();
         long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
-        ScheduledJob job = ScheduledJob.of(method.name(), schedule.all(), store, (slot, token) -> method.run(slot))
+        JobGroup group = method.group();
+        BooleanSupplier isOwn = group == groups.main()
+                ? () -> true
+                : new JobTakeover(method.name(), schedule.all(), store, group)::mayRun;
+        ScheduledJob job = ScheduledJob.of(method.name(), schedule.all(), store, method::run)
                 .catchesUp(annotation.catchUp())
-                .runsWhile(() -> !isStopping.getAsBoolean() && System.nanoTime() - created >= delay);
+                .runsWhile(
+                        () -> !group.work().isPaused() && System.nanoTime() - created >= delay && isOwn.getAsBoolean());
         if (method.annotation().name().isEmpty()) {
             // a release may add or remove another bean with the same method, and so change the name
             boolean hasDefault = method.name().equals(method.defaultName());

@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method that only the leader runs. On other nodes a call returns at once and does nothing.
+ * Marks a method or a component that only the leader runs. On other nodes a call of the method returns at once and does nothing.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 2 * * *")
@@ -22,9 +22,13 @@ import java.lang.annotation.Target;
  * <p>When the application stops, it keeps the leadership until running methods have ended, for at most {@code regente.stop-timeout}.
  *
  * <p>The method must return {@code void} and be called from outside its bean, as with every annotation that Spring
- * intercepts. Its token is in {@code LeaderElection.lead()}.
+ * intercepts. {@link CurrentToken} has its fencing token.
+ *
+ * <p>On the class or the {@code @Bean} method of a {@link org.springframework.context.SmartLifecycle}, it makes the bean a
+ * <em>component</em>: started after each election of this node, stopped completely before a {@linkplain LeadershipTransfer graceful
+ * transfer} or shutdown, and stopped at once when the leadership is lost. The attributes are for methods.
  */
-@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LeaderOnly {
     /**
@@ -32,6 +36,14 @@ public @interface LeaderOnly {
      * bean.method} if several beans have the same. May contain {@code ${...}}.
      */
     String name() default "";
+
+    /**
+     * The group of a scheduled method: at most 30 of {@code a-z}, {@code 0-9} and {@code -}. May contain {@code ${...}}. Each group has a
+     * leader of its own, elected among the instances that schedule one of its jobs, and the groups are spread over the instances. The
+     * application's {@code LeaderElection} then says nothing about this job: use {@link CurrentToken}. Without a database or Kubernetes, and
+     * with an election that is not the starter's, the application's leader runs all groups.
+     */
+    String group() default "";
 
     /** How many of the slots that were missed without a leader run later; the newest ones do. */
     int catchUp() default 1;

@@ -1,9 +1,14 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.Election;
+import dev.regente.election.HandOffResult;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.SlotStore;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,18 +31,21 @@ public class LeaderOnlyConfiguration {
             ObjectProvider<SlotStore> store,
             ObjectProvider<DataSource> database,
             ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling,
+            ObjectProvider<GroupNodeFactory> groupNodes,
             ConfigurableBeanFactory beans,
             Environment environment) {
+        NodeSettings settings = new NodeSettings(environment);
+        // not from ElectionProperties, which exist only together with an election of the starter
+        Duration stopTimeout = settings.stopTimeout();
+        Supplier<@Nullable SlotStore> stores = () -> slots(store, database, environment);
+        JobGroups groups = new JobGroups(
+                new JobGroup(election::getIfAvailable, stopTimeout), groupNodes::getIfAvailable, stores, stopTimeout);
         return new LeaderOnlyJobs(
-                election,
+                groups,
                 new JobListeners(listeners),
-                new JobFactory(
-                        () -> slots(store, database, environment),
-                        new EmbeddedValueResolver(beans),
-                        new NodeSettings(environment).usesLeaseStore()),
+                new JobFactory(stores, new EmbeddedValueResolver(beans), settings.usesLeaseStore(), groups),
                 () -> scheduling.stream().findAny().isPresent(),
-                // not from ElectionProperties, which exist only together with an election of the starter
-                new NodeSettings(environment).stopTimeout());
+                stopTimeout);
     }
 
     private static @Nullable SlotStore slots(
@@ -62,6 +70,14 @@ public class LeaderOnlyConfiguration {
     @Bean
     static LeaderOnlyPostProcessor regenteLeaderOnly(ObjectProvider<LeaderOnlyJobs> jobs) {
         return new LeaderOnlyPostProcessor(jobs);
+    }
+
+    @Bean
+    LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
+        return target -> elections.getIfUnique() instanceof Election election
+                ? jobs.mainGroup().handOver(() -> election.handOff(target))
+                : CompletableFuture.completedFuture(
+                        new HandOffResult(false, null, "this application has no election of the starter"));
     }
 
     /** Spring calls this only if the application schedules tasks. */

@@ -1,7 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.HandOffResult;
-import dev.regente.election.Lead;
+import dev.regente.election.Election;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
@@ -12,19 +11,17 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.TaskScheduler;
@@ -36,15 +33,12 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  */
 final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
-    /** Work that ends in this time is not worth a line in the log. */
-    private static final Duration SHORT = Duration.ofMillis(200);
 
-    private final ObjectProvider<LeaderElection> election;
+    private final JobGroups groups;
     private final JobListener listener;
     private final JobFactory factory;
     private final BooleanSupplier isScheduling;
     private final Duration stopTimeout;
-    private final RunningWork work = new RunningWork();
     private final List<LeaderOnlyMethod> methods = new CopyOnWriteArrayList<>();
     /** The methods of which the log has said that they do nothing on this node. */
     private final Set<String> skipped = ConcurrentHashMap.newKeySet();
@@ -55,16 +49,30 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     private volatile @Nullable ScheduledTaskRegistrar scheduler;
 
     LeaderOnlyJobs(
-            ObjectProvider<LeaderElection> election,
+            JobGroups groups,
             JobListener listener,
             JobFactory factory,
             BooleanSupplier isScheduling,
             Duration stopTimeout) {
-        this.election = election;
+        this.groups = groups;
         this.listener = listener;
         this.factory = factory;
         this.isScheduling = isScheduling;
         this.stopTimeout = stopTimeout;
+    }
+
+    /** Returns the work of the application's election. */
+    JobGroup mainGroup() {
+        return groups.main();
+    }
+
+    /** Returns the elections of the job groups in which this instance is a candidate. */
+    Map<String, Election> groupElections() {
+        return groups.elections();
+    }
+
+    private JobGroup groupOf(@Nullable LeaderOnlyMethod method) {
+        return method == null || method.group() == null ? mainGroup() : method.group();
     }
 
     /** Adds the methods of a bean. Those without a schedule need no entry, and a bean without any comes with an empty list. */
@@ -98,12 +106,10 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     }
 
     private void prepare(Collection<LeaderOnlyMethod> added) {
-        if (election.getIfAvailable() == null) {
-            throw new SettingException(
-                    "there are @LeaderOnly methods and no election",
-                    "set regente.database=true or regente.peers, or give a LeaderElection bean, such as a FakeElection in tests");
+        if (mainGroup().election() == null) {
+            throw SettingException.noElection("@LeaderOnly methods");
         }
-        factory.createJobs(added, methods, work::isPaused);
+        factory.createJobs(added, methods, isScheduling.getAsBoolean());
         for (LeaderOnlyMethod method : added) {
             if (method.job() != null) {
                 method.job().listener(listener);
@@ -127,11 +133,13 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
 
     private int runDue(LeaderOnlyMethod method) {
         ScheduledJob job = method.job();
-        if (job == null || !work.begin(method.name())) {
+        RunningWork work = groupOf(method).work();
+        LeaderElection election = groupOf(method).election();
+        if (job == null || election == null || !work.begin(method.name())) {
             return 0;
         }
         try {
-            return job.runDue(election.getObject());
+            return job.runDue(election);
         } finally {
             work.end();
         }
@@ -144,6 +152,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         if (method != null && method.isCalledByJob()) {
             return invocation.proceed();
         }
+        RunningWork work = groupOf(method).work();
         if (method != null && method.job() != null && !work.isOnThisThread() && method.isCalledByScheduler()) {
             runDue(method);
             return null;
@@ -163,7 +172,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             }
             boolean ran = runIfLeader(name, method, invocation);
             if (!ran && (method == null || !SpringSchedule.repeats(method.method()))) {
-                warnWithoutLeader(name);
+                warnWithoutLeader(name, groupOf(method).election());
             }
             if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
                 skipped.add(name);
@@ -183,8 +192,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     }
 
     /** Logs that no node does the work of a call. */
-    private void warnWithoutLeader(String name) {
-        Leadership known = election.getObject().leadership();
+    private void warnWithoutLeader(String name, @Nullable LeaderElection election) {
+        Leadership known = election == null ? null : election.leadership();
         // a mock returns null
         if (known != null && known.leader().isEmpty()) {
             LOG.warn(
@@ -196,21 +205,28 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
 
     private boolean runIfLeader(String name, @Nullable LeaderOnlyMethod method, MethodInvocation invocation)
             throws Throwable {
+        JobGroup group = groupOf(method);
+        LeaderElection election = group.election();
+        if (election == null) {
+            return false;
+        }
         Throwable[] thrown = new Throwable[1];
         boolean[] ran = new boolean[1];
-        Runnable call = () -> ran[0] = election.getObject().tryAsLeader(token -> {
+        Runnable call = () -> ran[0] = election.tryAsLeader(token -> {
+            long outerToken = CurrentToken.set(token);
             long start = System.nanoTime();
             try {
                 invocation.proceed();
             } catch (Throwable e) {
                 thrown[0] = e;
             }
+            CurrentToken.set(outerToken);
             Duration time = Duration.ofNanos(System.nanoTime() - start);
             listener.ran(name, Instant.now(), time, thrown[0]);
         });
         ExclusiveCalls exclusive = method == null ? null : method.exclusiveCalls();
         if (exclusive != null && method.isCalledByScheduler()) {
-            exclusive.run(() -> !work.isPaused() && election.getObject().isLeader(), call);
+            exclusive.run(() -> !group.work().isPaused() && election.isLeader(), call);
         } else {
             call.run();
         }
@@ -247,7 +263,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
 
     @Override
     public void start() {
-        work.start();
+        mainGroup().work().start();
+        groups.start();
         running = true;
     }
 
@@ -257,15 +274,12 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
      */
     @Override
     public void stop() {
-        work.stop();
-        awaitEndOrWarn();
+        long began = System.nanoTime();
+        mainGroup().work().stop();
+        groups.beginStop();
+        mainGroup().awaitEndOrWarn(stopTimeout);
+        groups.endStop(began);
         running = false;
-    }
-
-    /** Blocks until running work has ended, and lets none begin in this lead, which this node then gives up. */
-    void endWith(Lead lead) {
-        work.endWith(lead);
-        awaitEndOrWarn();
     }
 
     /** Logs which jobs still run although the lead has ended. */
@@ -279,71 +293,23 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
     }
 
-    /** Returns the names of the scheduled methods that run on this node. */
+    /** Returns the names of the scheduled methods without a group that run on this node. */
     List<String> running() {
         return methods.stream()
-                .filter(LeaderOnlyMethod::isRunning)
+                .filter(method -> method.isRunning() && groupOf(method) == mainGroup())
                 .map(LeaderOnlyMethod::name)
                 .toList();
     }
 
-    private void awaitEndOrWarn() {
-        List<String> names = awaitEnd();
-        if (!names.isEmpty()) {
-            LOG.error(
-                    "gives up the lead after {} s although this still runs, and another node may begin the same: {}."
-                            + " regente.stop-timeout sets a longer time",
-                    stopTimeout.toSeconds(),
-                    names);
-        }
-    }
-
-    /** Waits until running work has ended, for at most the time of a stop. Returns the names of what still runs. */
-    private List<String> awaitEnd() {
-        // most work that runs is a job that finds no slot to run
-        work.awaitEnd(stopTimeout.compareTo(SHORT) < 0 ? stopTimeout : SHORT);
-        List<String> names = work.names();
-        if (!names.isEmpty()) {
-            LOG.info("keeps the lead until this has ended, for at most {} s: {}", stopTimeout.toSeconds(), names);
-            work.awaitEnd(stopTimeout);
-            names = work.names();
-        }
-        return names;
-    }
-
-    /**
-     * Lets no work begin, blocks until running work has ended, and then hands over the lead. Work may begin again when the election has
-     * answered.
-     *
-     * @param handOff asks the election; not called if work still runs after the time of a stop
-     * @return the answer of the election, or a refusal with the names of the work that runs
-     */
-    CompletableFuture<HandOffResult> handOver(Supplier<CompletableFuture<HandOffResult>> handOff) {
-        work.beginHandOver();
-        CompletableFuture<HandOffResult> answer;
-        try {
-            List<String> names = awaitEnd();
-            answer = names.isEmpty()
-                    ? handOff.get()
-                    : CompletableFuture.completedFuture(new HandOffResult(
-                            false,
-                            null,
-                            "this node keeps the lead, because this still runs after " + stopTimeout.toSeconds()
-                                    + " s: " + names + ". Try again later, or set a longer regente.stop-timeout"));
-        } catch (RuntimeException e) {
-            answer = CompletableFuture.failedFuture(e);
-        }
-        return answer.whenComplete((result, failure) -> work.endHandOver());
-    }
-
     /** Whether no work begins, because this node is about to give up the lead. */
     boolean isPaused() {
-        return work.isPaused();
+        return mainGroup().work().isPaused();
     }
 
     @Override
     public void destroy() {
         methods.forEach(LeaderOnlyMethod::cancel);
+        groups.close();
     }
 
     @Override

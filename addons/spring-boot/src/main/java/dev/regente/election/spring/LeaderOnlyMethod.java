@@ -39,6 +39,7 @@ final class LeaderOnlyMethod {
     /** How many calls of the application run. */
     private final AtomicInteger calls = new AtomicInteger();
 
+    private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCalls exclusiveCalls;
     private volatile @Nullable ScheduledTask check;
@@ -96,6 +97,16 @@ final class LeaderOnlyMethod {
         name = newName;
     }
 
+    /** Returns null until all beans exist. */
+    @Nullable
+    JobGroup group() {
+        return group;
+    }
+
+    void setGroup(JobGroup newGroup) {
+        group = newGroup;
+    }
+
     @Nullable
     ScheduledJob job() {
         return job;
@@ -129,8 +140,9 @@ final class LeaderOnlyMethod {
     }
 
     /** Runs the method for a slot of its job. */
-    void run(Instant slot) throws Exception {
+    void run(Instant slot, long token) throws Exception {
         turn.acquire();
+        long outerToken = CurrentToken.set(token);
         CurrentSlot.set(slot);
         CALLED_BY_JOB.set(this);
         try {
@@ -141,6 +153,7 @@ final class LeaderOnlyMethod {
         } finally {
             CALLED_BY_JOB.remove();
             CurrentSlot.clear();
+            CurrentToken.set(outerToken);
             turn.release();
         }
     }

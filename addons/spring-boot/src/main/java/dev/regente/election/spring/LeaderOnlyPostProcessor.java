@@ -8,13 +8,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.springframework.aop.ClassFilter;
+import org.springframework.aop.MethodMatcher;
 import org.springframework.aop.framework.AbstractAdvisingBeanPostProcessor;
 import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
-import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.aop.support.StaticMethodMatcherPointcut;
+import org.springframework.aop.support.annotation.AnnotationMethodMatcher;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
@@ -37,7 +41,19 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
     LeaderOnlyPostProcessor(ObjectProvider<LeaderOnlyJobs> jobs) {
         this.jobs = jobs;
         this.advisor = new DefaultPointcutAdvisor(
-                new AnnotationMatchingPointcut(null, LeaderOnly.class, true),
+                new StaticMethodMatcherPointcut() {
+                    private final MethodMatcher annotated = new AnnotationMethodMatcher(LeaderOnly.class, true);
+
+                    @Override
+                    public ClassFilter getClassFilter() {
+                        return type -> AnnotationUtils.isCandidateClass(type, LeaderOnly.class);
+                    }
+
+                    @Override
+                    public boolean matches(Method method, Class<?> type) {
+                        return annotated.matches(method, type) && !createsComponent(method);
+                    }
+                },
                 (MethodInterceptor) invocation -> jobs.getObject().call(invocation));
         setBeforeExistingAdvisors(true);
         // scheduled methods need not be in an interface
@@ -52,8 +68,11 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
             return proxy;
         }
         Map<Method, LeaderOnly> methods = MethodIntrospector.selectMethods(
-                type, (Method method) -> AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
-        methods.keySet().forEach(method -> check(type, method));
+                type,
+                (Method method) -> createsComponent(method)
+                        ? null
+                        : AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
+        methods.forEach((method, annotation) -> check(type, method, annotation));
         if (!methods.isEmpty()) {
             Object target = AopProxyUtils.getSingletonTarget(bean);
             Object called = target == null ? bean : target;
@@ -70,7 +89,16 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         return proxy;
     }
 
-    private static void check(Class<?> type, Method method) {
+    /** On a {@link Bean} method the annotation marks the bean. */
+    private static boolean createsComponent(Method method) {
+        return AnnotatedElementUtils.hasAnnotation(method, Bean.class);
+    }
+
+    private static void check(Class<?> type, Method method, LeaderOnly annotation) {
+        if (!annotation.group().isEmpty() && SpringSchedule.annotations(method).isEmpty()) {
+            throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
+                    + " has a group and no schedule: add @Scheduled, or remove the group");
+        }
         if (method.getReturnType() != void.class) {
             throw new IllegalStateException("@LeaderOnly is for methods that return nothing, and "
                     + type.getSimpleName() + "." + method.getName() + " returns "

@@ -13,6 +13,13 @@ final class SettingException extends IllegalStateException {
         this.remedy = remedy;
     }
 
+    /** Returns the refusal of work that would run on all nodes. */
+    static SettingException noElection(String work) {
+        return new SettingException(
+                "there are " + work + " and no election",
+                "set regente.database=true or regente.peers, or give a LeaderElection bean, such as a FakeElection in tests");
+    }
+
     String problem() {
         return problem;
     }

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.support.KubeApiServer;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
@@ -39,6 +42,16 @@ class KubernetesJobsIT {
         public BlockingQueue<Boolean> runs() {
             return runs;
         }
+    }
+
+    static class TwoGroups {
+        @Scheduled(fixedRate = 1000)
+        @LeaderOnly(group = "mail")
+        public void mail() {}
+
+        @Scheduled(fixedRate = 1000)
+        @LeaderOnly(group = "reports")
+        public void report() {}
     }
 
     @Import({ElectionAutoConfiguration.class, ApplicationAvailabilityBean.class, Job.class})
@@ -75,6 +88,33 @@ class KubernetesJobsIT {
                 assertThat(server.kubectl("get", "leases"))
                         .contains("orders ", "orders.slots1.report", "orders.slots2.report");
             }
+        }
+    }
+
+    @Test
+    @Timeout(600)
+    void groupsAreSpreadWithoutConnections() throws Exception {
+        try (KubeApiServer server = KubeApiServer.start(directory);
+                Instances instances = new Instances()) {
+            List<Map<String, Election>> groups = new ArrayList<>();
+            for (int count : new int[] {2, 1}) {
+                groups.add(instances
+                        .start(
+                                "instance" + count,
+                                List.of(JobGroupsIT.Scheduling.class, TwoGroups.class),
+                                "regente.database=false",
+                                "regente.kubernetes=true",
+                                "regente.lease=1s",
+                                "KUBECONFIG=" + directory.resolve("kubeconfig"))
+                        .getBean(LeaderOnlyJobs.class)
+                        .groupElections());
+                Instances.await(() -> groups.stream()
+                        .allMatch(each -> each.values().stream()
+                                        .filter(Election::isLeader)
+                                        .count()
+                                == count));
+            }
+            assertThat(server.kubectl("get", "leases")).contains("orders-job-groups.mail ");
         }
     }
 

@@ -147,7 +147,8 @@ class StopTest {
             LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
             CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
             CountDownLatch asked = new CountDownLatch(1);
-            Future<HandOffResult> handOver = threads.submit(() -> jobs.handOver(() -> {
+            Future<HandOffResult> handOver = threads.submit(() -> jobs.mainGroup()
+                    .handOver(() -> {
                         EVENTS.add("handed over");
                         asked.countDown();
                         return answer;
@@ -178,6 +179,7 @@ class StopTest {
             });
             payroll.begun().await();
             HandOffResult result = context.getBean(LeaderOnlyJobs.class)
+                    .mainGroup()
                     .handOver(() -> {
                         throw new AssertionError("handed over");
                     })
@@ -196,7 +198,7 @@ class StopTest {
     void nothingBeginsInLeadThatIsGivenUp() {
         AtomicBoolean valid = new AtomicBoolean(true);
         try (var context = TestContext.start(FakeElection.leading(), Beans.class)) {
-            context.getBean(LeaderOnlyJobs.class).endWith(Lead.of(1, valid::get));
+            context.getBean(LeaderOnlyJobs.class).mainGroup().endWith(Lead.of(1, valid::get));
             context.getBean(Payroll.class).report();
             assertThat(EVENTS).isEmpty();
             valid.set(false);

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -98,4 +99,26 @@ class Reports {
     void send() {
         System.out.println("one instance runs this");
     }
+}
+
+@Component
+@LeaderOnly
+class PriceFeed implements SmartLifecycle {
+    @Override
+    public void start() {}
+
+    @Override
+    public void stop() {}
+
+    @Override
+    public boolean isRunning() {
+        return false;
+    }
+}
+
+@Component
+class Newsletters {
+    @Scheduled(cron = "0 * * * * *")
+    @LeaderOnly(group = "mail")
+    void send() {}
 }

@@ -1,0 +1,56 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.Eligibility;
+import dev.regente.election.EligibilityCheck;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+
+/** Whether this instance may lead the application or a job group: it is ready, and its {@link EligibilityCheck} beans agree. */
+final class ApplicationEligibility {
+    private final ApplicationAvailability availability;
+    private final ObjectProvider<EligibilityCheck> checks;
+    private volatile @Nullable Eligibility last;
+    private long answeredNanos;
+
+    ApplicationEligibility(ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+        this.availability = availability;
+        this.checks = checks;
+    }
+
+    /** A check is promised one call at a time, so a second caller shares the answer that it has waited for. */
+    Eligibility check() throws Exception {
+        long askedNanos = System.nanoTime();
+        synchronized (this) {
+            if (last == null || answeredNanos - askedNanos <= 0) {
+                try {
+                    last = ask();
+                } catch (Exception e) {
+                    last = null;
+                    throw e;
+                }
+                answeredNanos = System.nanoTime();
+            }
+            return last;
+        }
+    }
+
+    /** Returns the last answer. Does not block. */
+    boolean wasEligible() {
+        return Eligibility.eligible().equals(last);
+    }
+
+    private Eligibility ask() throws Exception {
+        if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
+            return Eligibility.notEligible("the application is not ready");
+        }
+        for (EligibilityCheck check : checks.orderedStream().toList()) {
+            Eligibility answer = check.check();
+            if (answer.verdict() != Eligibility.Verdict.ELIGIBLE) {
+                return answer;
+            }
+        }
+        return Eligibility.eligible();
+    }
+}

@@ -1,0 +1,53 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.LeaderElection;
+import java.time.Duration;
+import java.util.List;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.env.Environment;
+
+/** Creates the beans that start and stop {@link LeaderOnly} beans and the listener containers of {@code regente.listeners}. */
+@AutoConfiguration(after = LeaderOnlyConfiguration.class, before = LifecycleAutoConfiguration.class)
+@ConditionalOnBean(LeaderOnlyJobs.class)
+public class ComponentsAutoConfiguration {
+
+    /** Replaces that of Spring Boot, only in an application with such beans. */
+    @Bean
+    @ConditionalOnBean(annotation = LeaderOnly.class, search = SearchStrategy.CURRENT)
+    @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
+    DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
+        DefaultLifecycleProcessor processor = new ComponentFinder.Processor(beans);
+        processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
+                .read("spring.lifecycle.timeout-per-shutdown-phase", Bindable.of(Duration.class))
+                .orElse(Duration.ofSeconds(30))
+                .toMillis());
+        return processor;
+    }
+
+    @Bean
+    ComponentFinder regenteComponentFinder(ConfigurableListableBeanFactory beans, Environment environment) {
+        List<String> ids = new NodeSettings(environment)
+                .read("regente.listeners", Bindable.listOf(String.class))
+                .orElse(List.of());
+        return new ComponentFinder(beans, ids);
+    }
+
+    @Bean(LeaderOnlyComponents.BEAN_NAME)
+    LeaderOnlyComponents regenteComponents(
+            ComponentFinder finder,
+            ObjectProvider<LeaderElection> election,
+            LeaderOnlyJobs jobs,
+            Environment environment) {
+        return new LeaderOnlyComponents(
+                finder, election, jobs.mainGroup(), new NodeSettings(environment).stopTimeout());
+    }
+}

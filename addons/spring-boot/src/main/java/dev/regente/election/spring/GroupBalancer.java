@@ -1,0 +1,186 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionConfig;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.Lead;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Spreads job groups over the instances. The <em>load</em> of an instance is the number of groups that it leads, the main one included.
+ *
+ * <p>Each group has a row in the slot store, which its candidates read once per lease. The leader <em>offers</em> the group by writing its
+ * load there. A candidate whose load is lower by two or more replaces that by a <em>claim</em>. The others then withdraw their candidacy,
+ * and the leader steps down between two runs. Each such move makes the loads more equal, so the moves end. Safety depends on none of this.
+ *
+ * <p>The row is a {@link Slot}, so that tables need no new column: its time is the load, and a claim is not done and has a random token.
+ */
+final class GroupBalancer {
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    /** A claim that has been read this often is ignored: its instance may have died. */
+    private static final int READS_OF_CLAIM = 4;
+
+    private final ElectionConfig config;
+    private final @Nullable SlotStore store;
+    private final JobGroup main;
+    private final BooleanSupplier isEligible;
+    private final List<Row> rows = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread daemon = new Thread(task, "regente-job-groups");
+        daemon.setDaemon(true);
+        return daemon;
+    });
+
+    /** @param store nothing moves without one that accepts rows of the library */
+    GroupBalancer(ElectionConfig config, @Nullable SlotStore store, JobGroup main, BooleanSupplier isEligible) {
+        this.config = config;
+        this.store = store;
+        this.main = main;
+        this.isEligible = isEligible;
+        if (store != null && store.keepsRunsApart()) {
+            long lease = config.lease().toNanos();
+            var unused =
+                    thread.scheduleWithFixedDelay(() -> rows.forEach(Row::balance), lease, lease, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    void add(Election election, JobGroup group) {
+        rows.add(new Row(election, group));
+    }
+
+    /** Withdraws the claims of this instance, for which others would wait. Blocks for at most a lease. */
+    void stop() {
+        if (thread.isShutdown()) {
+            return;
+        }
+        thread.execute(() -> rows.forEach(Row::withdraw));
+        thread.shutdown();
+        try {
+            var unused = thread.awaitTermination(config.lease().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long load() {
+        return rows.stream().filter(Row::counts).count() + (main.isUsed() && main.leads() ? 1 : 0);
+    }
+
+    private static Slot offer(long load) {
+        return new Slot(Instant.ofEpochMilli(load), 0, true);
+    }
+
+    private static long loadIn(Slot row) {
+        return row.time().toEpochMilli();
+    }
+
+    /** One group. Used on the balancer's thread. */
+    private final class Row {
+        private final Election election;
+        private final JobGroup group;
+        private final String name;
+        private @Nullable Slot seen;
+        private int reads;
+        private @Nullable Slot ownClaim;
+        private boolean isCandidate = true;
+        private boolean hasFailed;
+
+        Row(Election election, JobGroup group) {
+            this.election = election;
+            this.group = group;
+            this.name = config.cluster() + "." + election.name();
+        }
+
+        boolean counts() {
+            return election.isLeader() ? !group.work().isPaused() : ownClaim != null;
+        }
+
+        void balance() {
+            try {
+                step();
+                hasFailed = false;
+            } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
+                setCandidate(true);
+                if (!hasFailed) {
+                    LOG.warn("the job group {} cannot move to another instance now: {}", election.name(), e.toString());
+                }
+                hasFailed = true;
+            }
+        }
+
+        private void step() throws IOException, SQLException {
+            Slot row = store.read(name).orElse(null);
+            reads = row != null && row.equals(seen) ? Math.min(reads, READS_OF_CLAIM) + 1 : 1;
+            seen = row;
+            boolean isClaimed = row != null && !row.done() && reads <= READS_OF_CLAIM;
+            ownClaim = isClaimed && row.equals(ownClaim) ? ownClaim : null;
+            boolean isForOther = isClaimed && ownClaim == null;
+            setCandidate(!isForOther);
+            Lead lead = election.lead().orElse(null);
+            if (lead != null) {
+                // by the second read, all other candidates have seen the claim
+                boolean moves = isForOther && load() >= loadIn(row) + 2 && (reads == 1 || stepDown(lead));
+                Slot offer = offer(load());
+                if (!moves && !offer.equals(row) && store.replace(name, row, offer)) {
+                    setCandidate(true);
+                }
+            } else if (row != null && row.done() && loadIn(row) >= load() + 2 && isEligible.getAsBoolean()) {
+                Slot claim = new Slot(
+                        Instant.ofEpochMilli(load()),
+                        ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
+                        false);
+                ownClaim = store.replace(name, row, claim) ? claim : null;
+            }
+        }
+
+        private void setCandidate(boolean now) {
+            if (now != isCandidate) {
+                isCandidate = now;
+                election.control().request(new ElectionRequest.Eligible(now, "another instance has claimed the group"));
+            }
+        }
+
+        /** Returns false if a job runs for longer than a lease: the group's other jobs must not wait for it. */
+        private boolean stepDown(Lead lead) {
+            RunningWork work = group.work();
+            work.beginHandOver();
+            try {
+                work.awaitEnd(config.lease());
+                if (!work.names().isEmpty() || !lead.isValid()) {
+                    return false;
+                }
+                LOG.info("the job group {} moves to an instance that leads fewer groups", election.name());
+                work.endWith(lead);
+                election.stepDown(Duration.ZERO);
+                return true;
+            } finally {
+                work.endHandOver();
+            }
+        }
+
+        void withdraw() {
+            try {
+                if (ownClaim != null) {
+                    store.replace(name, ownClaim, offer(0));
+                }
+            } catch (IOException | SQLException e) {
+                LOG.debug("the claim of the job group {} expires by itself", election.name(), e);
+            }
+        }
+    }
+}

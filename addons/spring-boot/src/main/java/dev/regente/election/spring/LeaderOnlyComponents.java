@@ -1,0 +1,271 @@
+package dev.regente.election.spring;
+
+import dev.regente.election.Election;
+import dev.regente.election.Eligibility;
+import dev.regente.election.Lead;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.Safety;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Runs the components while this node leads. A thread of its own watches the leadership, because the election's callbacks must not block,
+ * and may be held up by the application. From their start to the end of their stop the components are {@link RunningWork}, for which a
+ * graceful transfer waits.
+ */
+final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
+    static final String BEAN_NAME = "regenteComponents";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    /** Not every election announces its changes: a fake one in a test does not. */
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(1);
+    private static final Duration LONGEST_BACK_OFF = Duration.ofMinutes(1);
+
+    private final ComponentFinder finder;
+    private final ObjectProvider<LeaderElection> elections;
+    private final JobGroup group;
+    private final Duration timeout;
+    private final Semaphore changes = new Semaphore(0);
+
+    private volatile boolean running;
+    private volatile @Nullable Thread thread;
+    /** Why the last start failed, until the next one is due. */
+    private volatile @Nullable String failure;
+    /** Names the components whose stop is overdue. */
+    private volatile @Nullable String stuck;
+    /** The leadership in which all components have started, or null. */
+    private volatile @Nullable Lead startedIn;
+
+    private Duration backOff = FIRST_BACK_OFF;
+
+    LeaderOnlyComponents(
+            ComponentFinder finder, ObjectProvider<LeaderElection> elections, JobGroup group, Duration timeout) {
+        this.finder = finder;
+        this.elections = elections;
+        this.group = group;
+        this.timeout = timeout;
+    }
+
+    List<String> names() {
+        return finder.components().stream().map(LeaderOnlyComponent::name).toList();
+    }
+
+    /** Lets the thread look at the leadership now. Does not block. */
+    void wake() {
+        changes.release();
+    }
+
+    /** Returns why this process should be restarted: a component does not stop. */
+    Optional<String> whyStuck() {
+        return Optional.ofNullable(stuck);
+    }
+
+    Optional<String> whyNotRunning() {
+        return whyStuck().or(() -> Optional.ofNullable(failure));
+    }
+
+    /** A leader whose component does not stop keeps its leadership, so that no other node starts the same; but it gets no new one. */
+    Eligibility eligibility() {
+        Lead lead = startedIn;
+        return whyStuck()
+                .map(why ->
+                        lead != null && lead.isValid() ? Eligibility.notEligible(why) : Eligibility.mustNotLead(why))
+                .orElse(Eligibility.eligible());
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        if (!names().isEmpty()) {
+            if (elections.getIfAvailable() == null) {
+                throw SettingException.noElection("the components " + names());
+            }
+            LeaderElection election = elections.getObject();
+            group.markUsed();
+            Thread watcher = new Thread(() -> watch(election), "regente-components");
+            // keeps a follower's JVM alive, as the threads of its listeners would
+            watcher.setDaemon(false);
+            thread = watcher;
+            watcher.start();
+        }
+    }
+
+    private void watch(LeaderElection election) {
+        try {
+            while (running) {
+                try {
+                    step(election);
+                } catch (RuntimeException | Error e) {
+                    LOG.error("the components {} cannot be started or stopped now", names(), e);
+                }
+                awaitChange(null);
+            }
+        } catch (InterruptedException e) {
+            // the application stops, and waits no longer
+            finder.components().forEach(this::stopAtOnce);
+        }
+    }
+
+    private void step(LeaderElection election) throws InterruptedException {
+        finder.components().forEach(LeaderOnlyComponent::noticeStart);
+        stopAll(null);
+        Lead lead = election.lead().orElse(null);
+        if (lead == null || !group.work().begin(String.join(", ", names()))) {
+            return;
+        }
+        try {
+            failure = startAll(lead);
+            while (failure == null && isWanted(lead)) {
+                awaitChange(lead);
+            }
+            stopAll(lead);
+        } finally {
+            group.work().end();
+        }
+        if (failure != null) {
+            giveUp(election, lead);
+        }
+    }
+
+    private boolean isWanted(Lead lead) {
+        return running && lead.isValid() && !group.work().isPaused();
+    }
+
+    /** Starts one component after the other, for as long as they are wanted. Returns why one has failed, or null. */
+    private @Nullable String startAll(Lead lead) throws InterruptedException {
+        for (LeaderOnlyComponent component : finder.components()) {
+            if (!isWanted(lead)) {
+                return null;
+            }
+            long began = System.nanoTime();
+            CompletableFuture<Void> start = component.start();
+            var unused = start.whenComplete((nothing, thrown) -> wake());
+            while (!start.isDone() && isWanted(lead)) {
+                if (isOver(timeout, began)) {
+                    component.interruptStart();
+                    return component.name() + " has not started within regente.stop-timeout, " + timeout.toMillis()
+                            + " ms";
+                }
+                awaitChange(lead);
+            }
+            if (start.isCompletedExceptionally()) {
+                return "the start of " + component.name() + " failed";
+            }
+        }
+        startedIn = lead;
+        backOff = FIRST_BACK_OFF;
+        return null;
+    }
+
+    /** Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have stopped. */
+    private void stopAll(@Nullable Lead lead) throws InterruptedException {
+        long began = System.nanoTime();
+        List<LeaderOnlyComponent> left = new ArrayList<>(finder.components());
+        Collections.reverse(left);
+        left.removeIf(LeaderOnlyComponent::hasStopped);
+        if (!left.isEmpty() && lead != null && !lead.isValid()) {
+            LOG.warn(
+                    "the leadership has ended while {} run: the next leader may start them before they have stopped",
+                    names());
+        }
+        while (!left.isEmpty()) {
+            if (stuck == null && isOver(timeout, began)) {
+                stuck = left.stream().map(LeaderOnlyComponent::name).toList()
+                        + " did not stop within regente.stop-timeout, " + timeout.toMillis() + " ms";
+                LOG.error("{}; this node is not elected until they have", stuck);
+            }
+            if (lead == null || !lead.isValid() || stuck != null) {
+                left.forEach(this::stopAtOnce);
+            } else {
+                left.get(0).stop(this::wake);
+            }
+            awaitChange(lead);
+            left.removeIf(LeaderOnlyComponent::hasStopped);
+        }
+        stuck = null;
+    }
+
+    private void stopAtOnce(LeaderOnlyComponent component) {
+        component.interruptStart();
+        component.stop(this::wake);
+    }
+
+    /** Lets another node try after a failed start, and waits before this one does again. */
+    private void giveUp(LeaderElection election, Lead lead) throws InterruptedException {
+        LOG.warn("{}: this node tries again in {} s, unless another one leads then", failure, backOff.toSeconds());
+        if (lead.isValid() && election instanceof Election real && real.config().safety() != Safety.CLASSIC) {
+            group.endWith(lead);
+            real.stepDown(backOff);
+        }
+        long began = System.nanoTime();
+        while (running && !isOver(backOff, began)) {
+            awaitChange(null);
+        }
+        backOff = Collections.min(List.of(backOff.multipliedBy(2), LONGEST_BACK_OFF));
+        failure = null;
+    }
+
+    private static boolean isOver(Duration time, long beganNanos) {
+        return System.nanoTime() - beganNanos >= TimeUnit.NANOSECONDS.convert(time);
+    }
+
+    /** Waits for {@link #wake}, the end of the lease, or the next poll. */
+    private void awaitChange(@Nullable Lead lead) throws InterruptedException {
+        long left = lead == null ? 0 : lead.remaining().toNanos();
+        if (changes.tryAcquire(left > 0 ? Math.min(left, POLL.toNanos()) : POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+            changes.drainPermits();
+        }
+    }
+
+    /** Blocks until the components have stopped. This is the first phase of a shutdown, so the beans that they use still work. */
+    @Override
+    public void stop() {
+        running = false;
+        Thread watcher = thread;
+        if (watcher == null) {
+            return;
+        }
+        thread = null;
+        wake();
+        try {
+            TimeUnit.NANOSECONDS.timedJoin(watcher, TimeUnit.NANOSECONDS.convert(timeout));
+            if (watcher.isAlive()) {
+                LOG.error(
+                        "{} have not all stopped after {} s, and another node may start the same. regente.stop-timeout sets a"
+                                + " longer time",
+                        names(),
+                        timeout.toSeconds());
+                watcher.interrupt();
+                watcher.join(FIRST_BACK_OFF.toMillis());
+            }
+        } catch (InterruptedException e) {
+            watcher.interrupt();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Spring does not stop a context whose start has failed. */
+    @Override
+    public void destroy() {
+        stop();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

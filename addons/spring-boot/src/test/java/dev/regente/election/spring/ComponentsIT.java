@@ -1,0 +1,299 @@
+package dev.regente.election.spring;
+
+import static dev.regente.election.spring.Instances.await;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.Election;
+import dev.regente.election.HandOffResult;
+import dev.regente.election.testing.FakeElection;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+
+/** {@link LeaderOnly} beans with a lifecycle. */
+class ComponentsIT {
+    /** A new one for each test: a call that a shutdown has given up on may end late. */
+    private static volatile BlockingQueue<String> events = new LinkedBlockingQueue<>();
+    /** What a call does after it has announced itself, by the name of that event. */
+    private static final Map<String, Callable<?>> ACTIONS = new ConcurrentHashMap<>();
+
+    private final Instances instances = new Instances();
+    private final CountDownLatch release = new CountDownLatch(1);
+
+    static class Part implements SmartLifecycle {
+        private final BlockingQueue<String> calls = events;
+        private final String name;
+        private volatile boolean running;
+
+        Part(String name) {
+            this.name = name;
+        }
+
+        private void act(String method) {
+            calls.add(method + " " + name);
+            try {
+                ACTIONS.getOrDefault(method + " " + name, () -> null).call();
+            } catch (Exception e) {
+                throw new IllegalStateException(e);
+            }
+        }
+
+        @Override
+        public void start() {
+            act("start");
+            running = true;
+        }
+
+        @Override
+        public void stop() {
+            act("stop");
+            running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+    }
+
+    @LeaderOnly
+    static final class Consumer extends Part {
+        Consumer(@Value("${instance}") String instance) {
+            super(instance);
+        }
+    }
+
+    /** Both components need the connection, which runs on every node; the reader needs the cache. */
+    static class Chain {
+        @Bean
+        Part connection() {
+            return new Part("connection");
+        }
+
+        @Bean
+        @LeaderOnly
+        Part reader(Part cache) {
+            return new Part("reader");
+        }
+
+        @Bean
+        @LeaderOnly
+        Part cache(Part connection) {
+            return new Part("cache");
+        }
+    }
+
+    static class Fake {
+        @Bean
+        FakeElection election() {
+            return FakeElection.following();
+        }
+    }
+
+    @AfterEach
+    void end() {
+        release.countDown();
+        ACTIONS.clear();
+        instances.close();
+        events = new LinkedBlockingQueue<>();
+    }
+
+    private static void expect(String... expected) throws InterruptedException {
+        for (String event : expected) {
+            assertThat(events.poll(5, TimeUnit.MINUTES)).isEqualTo(event);
+        }
+    }
+
+    private void hang(String event) {
+        ACTIONS.put(event, () -> release.await(10, TimeUnit.MINUTES));
+    }
+
+    private static Status health(ConfigurableApplicationContext context, String name) {
+        return context.getBean(name + "HealthIndicator", HealthIndicator.class)
+                .health()
+                .getStatus();
+    }
+
+    private ConfigurableApplicationContext startChain() throws InterruptedException {
+        var context = instances.start("a", List.of(Fake.class, Chain.class));
+        expect("start connection");
+        assertThat(events).isEmpty();
+        return context;
+    }
+
+    /** No pause of the machine outlasts this lease. */
+    private ConfigurableApplicationContext startConsumer(String name, String stopTimeout) {
+        return instances.start(
+                name,
+                List.of(Instances.Database.class, Instances.ReadyAtOnce.class, HealthForBoot3.class, Consumer.class),
+                "regente.lease=2m",
+                "regente.stop-timeout=" + stopTimeout);
+    }
+
+    @Test
+    void componentsStartAfterWhatTheyNeedAndStopBeforeIt() throws Exception {
+        var context = startChain();
+        context.getBean(FakeElection.class).lead(9);
+        expect("start cache", "start reader");
+        context.close();
+        assertThat(events).containsExactly("stop reader", "stop cache", "stop connection");
+    }
+
+    @Test
+    void followerThatStartsAgainStartsNoComponent() throws Exception {
+        var context = startChain();
+        context.stop();
+        context.start();
+        expect("stop connection", "start connection");
+        assertThat(events).isEmpty();
+        context.getBean(FakeElection.class).lead(9);
+        expect("start cache", "start reader");
+    }
+
+    @Test
+    void lossStopsAllAtOnceAndTheNextLeadershipWaitsForThat() throws Exception {
+        var context = startChain();
+        FakeElection election = context.getBean(FakeElection.class);
+        election.lead(9);
+        expect("start cache", "start reader");
+        await(context.getBean("reader", Part.class)::isRunning);
+        hang("stop reader");
+        hang("stop cache");
+        election.lead(10);
+        assertThat(List.of(events.take(), events.take())).containsExactlyInAnyOrder("stop reader", "stop cache");
+        assertThat(events.poll(300, TimeUnit.MILLISECONDS)).isNull();
+        release.countDown();
+        expect("start cache", "start reader");
+    }
+
+    @Test
+    void lossInterruptsStartThatHangs() throws Exception {
+        var context = startChain();
+        hang("start reader");
+        context.getBean(FakeElection.class).lead(9);
+        expect("start cache", "start reader");
+        context.getBean(FakeElection.class).follow(2);
+        expect("stop cache");
+        context.close();
+        assertThat(events).containsExactly("stop connection");
+    }
+
+    @Test
+    void componentThatOthersStartOnFollowerIsStopped() throws Exception {
+        startChain().getBean("cache", Part.class).start();
+        expect("start cache", "stop cache");
+    }
+
+    @Test
+    void transferWaitsForTheEndOfTheStop() throws Exception {
+        var first = startConsumer("a", "5m");
+        expect("start a");
+        var second = startConsumer("b", "5m");
+        second.getBean(Election.class).awaitLeader(Duration.ofMinutes(5));
+        hang("stop a");
+        var transfer = CompletableFuture.supplyAsync(
+                () -> first.getBean(LeadershipTransfer.class).handOff(0).join(), task -> new Thread(task).start());
+        expect("stop a");
+        assertThat(events.poll(1500, TimeUnit.MILLISECONDS)).isNull();
+        assertThat(first.getBean(Election.class).isLeader()).isTrue();
+        release.countDown();
+        transfer.get();
+        // the follower may not be ready yet
+        await(() -> {
+            first.getBean(LeadershipTransfer.class).handOff(0).get();
+            return second.getBean(Consumer.class).isRunning();
+        });
+    }
+
+    @Test
+    void stopThatHangsRefusesTheTransferAndShowsInHealth() throws Exception {
+        hang("stop a");
+        var context = startConsumer("a", "1s");
+        await(context.getBean(Consumer.class)::isRunning);
+        HandOffResult result =
+                context.getBean(LeadershipTransfer.class).handOff(0).get();
+        assertThat(result.done()).isFalse();
+        assertThat(result.reason()).contains("still runs", "Consumer");
+        await(() -> events.contains("stop a")
+                && context.getBean(LeaderOnlyComponents.class).whyStuck().isPresent());
+        assertThat(health(context, "electionLive")).isEqualTo(Status.DOWN);
+        assertThat(health(context, "electionJobs")).isEqualTo(Status.DOWN);
+        events.clear();
+        release.countDown();
+        await(() ->
+                events.contains("start a") && health(context, "electionLive").equals(Status.UP));
+    }
+
+    @Test
+    void shutdownWaitsNoLongerThanSetForStopThatThrows() throws Exception {
+        ACTIONS.put("stop a", () -> Integer.parseInt("not a number"));
+        var context = startConsumer("a", "1s");
+        Consumer consumer = context.getBean(Consumer.class);
+        await(consumer::isRunning);
+        context.close();
+        await(() -> events.contains("stop a"));
+        assertThat(consumer.isRunning()).isTrue();
+    }
+
+    @Test
+    void anotherNodeLeadsAfterStartThatThrows() throws Exception {
+        ACTIONS.put("start a", () -> Integer.parseInt("not a number"));
+        startConsumer("a", "5m");
+        expect("start a");
+        await(startConsumer("b", "5m").getBean(Consumer.class)::isRunning);
+    }
+
+    @Test
+    void startThatHangsIsInterruptedAndTriedInTheNextLeadership() throws Exception {
+        hang("start a");
+        Election election = startConsumer("a", "100ms").getBean(Election.class);
+        expect("start a", "start a");
+        await(() -> election.leadership().term() > 1);
+    }
+
+    @LeaderOnly
+    static class WithoutLifecycle {}
+
+    static class OwnProcessor {
+        @Bean
+        DefaultLifecycleProcessor lifecycleProcessor() {
+            return new DefaultLifecycleProcessor();
+        }
+    }
+
+    static Stream<Arguments> mistakes() {
+        return Stream.of(
+                Arguments.of(List.of(Fake.class, WithoutLifecycle.class), "a=b", "implement SmartLifecycle"),
+                Arguments.of(List.of(Fake.class, OwnProcessor.class, Consumer.class), "a=b", "isAutoStartup()"),
+                Arguments.of(List.of(Fake.class), "regente.listeners=orders", "regente.listeners names 'orders'"),
+                Arguments.of(List.of(Consumer.class), "regente.database=false", "and no election"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("mistakes")
+    void mistakeIsNamedAndNothingStarts(List<Class<?>> beans, String property, String message) {
+        assertThatThrownBy(() -> instances.start("a", beans, property)).hasStackTraceContaining(message);
+        assertThat(events).isEmpty();
+    }
+}

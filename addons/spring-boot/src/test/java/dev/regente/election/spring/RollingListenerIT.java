@@ -1,0 +1,135 @@
+package dev.regente.election.spring;
+
+import static dev.regente.election.spring.Instances.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.LeaderElection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.activemq.ActiveMQConnectionFactory;
+import org.apache.activemq.broker.BrokerService;
+import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.annotation.EnableJms;
+import org.springframework.jms.annotation.JmsListener;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
+import org.springframework.jms.config.JmsListenerEndpointRegistry;
+import org.springframework.jms.core.JmsTemplate;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+
+/** Three instances with a JMS listener on a real broker are replaced one after the other, while messages arrive. */
+class RollingListenerIT {
+    private static final int DEPLOYMENTS = 10;
+    /** The instance of each message, at its beginning and at its end. */
+    private static final List<String> HANDLERS = new CopyOnWriteArrayList<>();
+
+    private static final List<String> WITHOUT_LEADERSHIP = new CopyOnWriteArrayList<>();
+    private static final List<Integer> HANDLED = new CopyOnWriteArrayList<>();
+    private static final AtomicInteger SENT = new AtomicInteger();
+    private static volatile JmsTemplate producer;
+
+    @EnableJms
+    static class Jms {
+        @Bean
+        DefaultJmsListenerContainerFactory jmsListenerContainerFactory(@Value("${broker}") String broker) {
+            DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+            factory.setConnectionFactory(new ActiveMQConnectionFactory(broker));
+            // a cached consumer would keep prefetched messages after its stop
+            factory.setCacheLevel(DefaultMessageListenerContainer.CACHE_SESSION);
+            factory.setSessionTransacted(true);
+            factory.setReceiveTimeout(50L);
+            return factory;
+        }
+    }
+
+    static class Orders {
+        private final String instance;
+        private final LeaderElection election;
+
+        Orders(@Value("${instance}") String instance, LeaderElection election) {
+            this.instance = instance;
+            this.election = election;
+        }
+
+        /** The next message waits in the queue meanwhile, so a second listener would get it at once. */
+        @JmsListener(id = "orders", destination = "orders")
+        void handle(int number) throws InterruptedException {
+            HANDLERS.add(instance);
+            send();
+            Thread.sleep(100);
+            if (!election.isLeader()) {
+                WITHOUT_LEADERSHIP.add(instance);
+            }
+            HANDLED.add(number);
+            HANDLERS.add(instance);
+        }
+
+        @JmsListener(id = "everywhere", destination = "other")
+        void other(String text) {}
+    }
+
+    private static void send() {
+        producer.convertAndSend("orders", SENT.getAndIncrement());
+    }
+
+    private static ConfigurableApplicationContext start(Instances instances, String name, String broker) {
+        // no pause of the machine outlasts this lease, so each change of the leader is a graceful one
+        var context = instances.start(
+                name,
+                List.of(Instances.Database.class, Jms.class, Orders.class),
+                "regente.listeners=orders",
+                "regente.lease=2m",
+                "broker=" + broker);
+        assertThat(context.getBean(JmsListenerEndpointRegistry.class)
+                        .getListenerContainer("everywhere")
+                        .isRunning())
+                .isTrue();
+        return context;
+    }
+
+    @Test
+    void listenersNeverOverlap() throws Exception {
+        BrokerService broker = new BrokerService();
+        broker.setPersistent(false);
+        broker.setUseJmx(false);
+        broker.setUseShutdownHook(false);
+        var connector = broker.addConnector("tcp://127.0.0.1:0");
+        broker.start();
+        String address =
+                "tcp://127.0.0.1:" + connector.getServer().getSocketAddress().getPort();
+        producer = new JmsTemplate(new ActiveMQConnectionFactory(address));
+        try (Instances instances = new Instances()) {
+            List<ConfigurableApplicationContext> running = new ArrayList<>();
+            for (int i = 0; i < 3; i++) {
+                running.add(start(instances, "0." + i, address));
+            }
+            send();
+            for (int release = 1; release <= DEPLOYMENTS; release++) {
+                for (int i = 0; i < 3; i++) {
+                    awaitMessage();
+                    running.set(i, start(instances, release + "." + i, address)).close();
+                }
+            }
+            awaitMessage();
+        } finally {
+            broker.stop();
+        }
+        List<String> turns = new ArrayList<>();
+        for (int i = 0; i < HANDLERS.size(); i += 2) {
+            assertThat(HANDLERS.get(i + 1)).as("the end of message %d", i / 2).isEqualTo(HANDLERS.get(i));
+            turns.add(HANDLERS.get(i));
+        }
+        assertThat(turns.stream().distinct()).hasSizeGreaterThan(DEPLOYMENTS);
+        assertThat(WITHOUT_LEADERSHIP).isEmpty();
+        assertThat(HANDLED).isSorted().doesNotHaveDuplicates().hasSize(SENT.get() - 1);
+    }
+
+    private static void awaitMessage() throws Exception {
+        int before = SENT.get();
+        await(() -> SENT.get() > before);
+    }
+}
