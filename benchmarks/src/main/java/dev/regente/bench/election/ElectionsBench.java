@@ -61,7 +61,7 @@ public final class ElectionsBench extends Measurement {
                 "Many elections",
                 "Each node takes part in all elections, and the leaders are spread over the nodes. The cost of an idle"
                         + " node is a mean: processor time, bytes written to sockets (none to disk), resident memory. It"
-                        + " is that of a new process: [later it falls](rest.md). Then the node with most leads is killed:"
+                        + " is that of a new process: later it falls (`bench rest`). Then the node with most leads is killed:"
                         + " milliseconds until the survivors agree on new leaders, for half of its elections and for all.");
         report.columns("level | nodes | elections | CPU ms/s | bytes/s | resident MiB | trials"
                 + " | half: median | p99 | max | all: median | p99 | max");
