@@ -33,7 +33,8 @@ import picocli.CommandLine.Parameters;
         name = "replay",
         description =
                 "Repeats a recorded run, all of it or step by step, or with another choice at one event. Exit status 0"
-                        + " if all held, 1 if not, 2 if it cannot be repeated.",
+                        + " if all properties held, 1 if not, 2 if the run cannot start. If the code has changed, the run may"
+                        + " diverge from the recording; the status is then that of the new run.",
         mixinStandardHelpOptions = true)
 final class ReplayCommand extends SimSubcommand {
     private static final int LINES_BEFORE = 10;
@@ -108,6 +109,9 @@ final class ReplayCommand extends SimSubcommand {
             out.println("the same run as recorded, to the last bit");
         }
         result.differences().forEach(difference -> out.println("not the run recorded: " + difference));
+        if (!result.differences().isEmpty()) {
+            out.println("the result above and the exit status are those of the new run");
+        }
         return result.outcome().held() ? HELD : VIOLATED;
     }
 
@@ -143,7 +147,8 @@ final class ReplayCommand extends SimSubcommand {
         }
         choices.divergence()
                 .filter(where -> !run.isOver() || !where.contains("the recording ends"))
-                .ifPresent(where -> out.println("not the run recorded: left the recording " + where));
+                .ifPresent(where -> out.println(
+                        "not the run recorded: left the recording " + where + "; " + Replay.likelyCause(recorded)));
         return run.held() ? HELD : VIOLATED;
     }
 

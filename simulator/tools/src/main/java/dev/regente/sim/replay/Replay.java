@@ -1,5 +1,6 @@
 package dev.regente.sim.replay;
 
+import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Occurrence;
@@ -8,6 +9,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.RunTrail;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -75,15 +77,32 @@ public final class Replay {
             trail.firstDifference(file.trail()).ifPresent(differences::add);
             file.trail().ingredients(trail.trail()).ifPresent(differences::add);
         }
-        String jdk = RunFile.thisJava();
         if (!differences.isEmpty()) {
-            differences.add("the program has changed since "
-                    + (file.program() == null ? "then" : "version " + file.program())
-                    + (jdk.equals(file.jdk())
-                            ? ""
-                            : ", or runs differ between Java " + file.jdk() + " and this one, " + jdk
-                                    + " (sim twin tells)"));
+            differences.add(likelyCause(file));
         }
         return new Result(outcome, List.copyOf(differences));
+    }
+
+    /** Says why a replay of this file may have diverged, the most likely cause first. */
+    public static String likelyCause(RunFile file) {
+        return likelyCause(file, RunFile.thisProgram(), RunFile.thisJava());
+    }
+
+    static String likelyCause(RunFile file, String version, String jdk) {
+        Scenario.Cluster cluster = file.scenario().cluster();
+        boolean ownKernel = Algorithms.namesOwnKernel(cluster);
+        boolean otherVersion = version != null && file.program() != null && !version.equals(file.program());
+        List<String> causes = new ArrayList<>();
+        if (ownKernel || !otherVersion) {
+            causes.add((ownKernel ? "your kernel " + cluster.algorithm() : "the simulated code")
+                    + " has changed since the recording, or is not deterministic (sim twin checks that)");
+        }
+        if (otherVersion) {
+            causes.add("Regente " + file.program() + " recorded it, and this is " + version);
+        }
+        if (!jdk.equals(file.jdk())) {
+            causes.add("Java " + file.jdk() + " recorded it, and this is " + jdk);
+        }
+        return "likely cause: " + String.join("; less likely: ", causes);
     }
 }

@@ -127,6 +127,18 @@ class KernelProgramsIT extends CommandTest {
         }
     }
 
+    /** Scripts replay a failure to learn whether a fix works, so the status is that of the new run. */
+    @Test
+    void replayWithFixedKernelHoldsAndNamesTheKernel() throws IOException {
+        String fixed = Files.readString(Path.of(GOSSIP));
+        String program = write("gossip.py", fixed.replace("== self.id:", "> 0:"));
+        assertStatus(1, "run", gossip(""), "-k", program, "--record", in("wrong.run"));
+        write("gossip.py", fixed);
+        assertStatus(0, "replay", in("wrong.run"), "-k", program);
+        assertThat(out.toString())
+                .contains("likely cause: your kernel process:gossip has changed", "are those of the new run");
+    }
+
     @Test
     void changedProgramDoesNotContinueSweep() throws IOException {
         String program = write("gossip.py", Files.readString(Path.of(GOSSIP)));

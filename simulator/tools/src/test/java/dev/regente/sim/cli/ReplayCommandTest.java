@@ -209,7 +209,7 @@ class ReplayCommandTest extends CommandTest {
                 .anyMatch(text ->
                         text.matches("(event [0-9]+ is the first that differs|the first event that differs is .*)"))
                 .anyMatch(text -> text.startsWith("what differs: "))
-                .contains("the program has changed since then");
+                .anyMatch(text -> text.startsWith("likely cause: the simulated code has changed"));
     }
 
     @Test
