@@ -41,12 +41,12 @@ public record Python(Path executable, Path prefix) {
      * @throws ScenarioException if there is none; the message says what to install
      */
     public static Python find() {
-        return find(System.getenv(VARIABLE), File.separatorChar == '\\');
+        return find(System.getenv(VARIABLE), File.separatorChar == '\\', ProcessBuilder::new);
     }
 
-    static Python find(String named, boolean windows) {
+    static Python find(String named, boolean windows, Function<List<String>, ProcessBuilder> builder) {
         for (List<String> command : candidates(named, windows)) {
-            Python found = probe(command);
+            Python found = probe(command, builder);
             if (found != null) {
                 return found;
             }
@@ -59,7 +59,7 @@ public record Python(Path executable, Path prefix) {
     }
 
     /** Returns the commands to try. On Windows {@code python3} is mostly a link to the store, which fails the probe. */
-    static List<List<String>> candidates(String named, boolean windows) {
+    private static List<List<String>> candidates(String named, boolean windows) {
         if (named != null && !named.isEmpty()) {
             return List.of(List.of(named));
         }
@@ -68,11 +68,11 @@ public record Python(Path executable, Path prefix) {
                 : List.of(List.of("python3"), List.of("python"));
     }
 
-    private static Python probe(List<String> interpreter) {
+    private static Python probe(List<String> interpreter, Function<List<String>, ProcessBuilder> builder) {
         List<String> command = new ArrayList<>(interpreter);
         command.addAll(List.of("-I", "-c", PROBE));
         try {
-            Process process = new ProcessBuilder(command)
+            Process process = builder.apply(command)
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
             process.getOutputStream().close();

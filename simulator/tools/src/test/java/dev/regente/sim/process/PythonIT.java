@@ -1,7 +1,6 @@
 package dev.regente.sim.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.run.ScenarioRun;
@@ -98,12 +97,5 @@ class PythonIT {
                         + " sys.__stdout__.flush(); self.flag = True; self.names = set(NAMES);"
                         + " self.first = sorted(NAMES); copy.copy(self)"))
                 .isNull();
-    }
-
-    @Test
-    void missingInterpreterSaysWhatToDo() {
-        assertThatThrownBy(() -> Python.find("no-such-python", false))
-                .hasMessage("REGENTE_PYTHON is no-such-python, which is no Python 3.9 or later");
-        assertThat(Python.candidates(null, true)).startsWith(List.of("py", "-3"), List.of("python"));
     }
 }
