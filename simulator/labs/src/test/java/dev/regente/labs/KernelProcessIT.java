@@ -70,8 +70,12 @@ class KernelProcessIT {
                 .toList();
     }
 
+    private static KernelProcess process(Program program) {
+        return new KernelProcess(program, sandbox, timer, MAX_SECONDS);
+    }
+
     private static List<String> judgeApart(Lab lab, Program program) {
-        try (KernelProcess process = new KernelProcess(program, sandbox, timer, MAX_SECONDS)) {
+        try (KernelProcess process = process(program)) {
             return judge(lab, process);
         }
     }
@@ -88,8 +92,10 @@ class KernelProcessIT {
         for (String source : sources) {
             Program program = Program.of(List.of(source), Course.lab(name).kernel(), WORDS);
             List<String> here = judge(lab(name, 2, false), program.inThisJvm());
-            assertThat(judgeApart(lab(name, 2, false), program)).isEqualTo(here);
-            assertThat(judgeApart(lab(name, 2, true), program)).isEqualTo(here);
+            try (KernelProcess process = process(program)) { // one for both, as in a grading
+                assertThat(judge(lab(name, 2, false), process)).isEqualTo(here);
+                assertThat(judge(lab(name, 2, true), process)).isEqualTo(here);
+            }
         }
     }
 
@@ -117,13 +123,15 @@ class KernelProcessIT {
         String alone = "if (next.equals(place.self())) {";
         String source = Course.solution("ring").replace(alone, alone + " if (own > 0) { " + code + " }");
         Program program = Program.of(List.of(source), "Ring", WORDS);
-        for (boolean hidden : new boolean[] {false, true}) {
-            assertThat(judgeApart(lab("ring", 1, hidden), program))
-                    .filteredOn(verdict -> !verdict.endsWith(" null"))
-                    .singleElement()
-                    .asString()
-                    .startsWith("4 ")
-                    .contains("kernel-threw");
+        try (KernelProcess process = process(program)) {
+            for (boolean hidden : new boolean[] {false, true}) {
+                assertThat(judge(lab("ring", 1, hidden), process))
+                        .filteredOn(verdict -> !verdict.endsWith(" null"))
+                        .singleElement()
+                        .asString()
+                        .startsWith("4 ")
+                        .contains("kernel-threw");
+            }
         }
     }
 

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -57,11 +58,14 @@ class MutationTest {
                 Mutants.of(Course.solution(name), Course.files(name).starter(lab.kernel(), WORDS));
         Map<Integer, JavaSource> sources = compilable(mutants, lab.kernel());
         // one call of the compiler for all: each call costs more than the grading of a mutant
-        Map<String, byte[]> classes = ClassCompiler.compile(List.copyOf(sources.values()), WORDS);
+        SortedMap<String, byte[]> classes = new TreeMap<>(ClassCompiler.compile(List.copyOf(sources.values()), WORDS));
         Map<String, Judge.Verdict> results = new TreeMap<>();
         StringBuilder table = new StringBuilder();
         for (int number : sources.keySet()) {
-            Program program = new Program("m" + number + "." + lab.kernel(), classes, List.of());
+            Program program = new Program(
+                    "m" + number + "." + lab.kernel(),
+                    classes.subMap("m" + number + ".", "m" + number + "/"),
+                    List.of());
             Judge.Verdict lost = firstLost(lab, new Judge(lab, program.inThisJvm()));
             results.put(mutants.get(number).name(), lost);
             table.append(lost == null ? "passes" : "test " + lost.test().number())
