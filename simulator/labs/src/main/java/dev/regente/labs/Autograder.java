@@ -66,7 +66,7 @@ final class Autograder {
 
     private static String failure(Judge.Verdict verdict, Words words) {
         Lab.Test test = verdict.test();
-        String why = words.reason(verdict.reason()) + "\n" + test.hint().in(words.portuguese());
+        String why = (words.reason(verdict.reason()) + "\n" + verdict.hint(words)).strip();
         return test.hidden() ? why : why + "\n" + words.say("try-it", test.number(), Long.toString(verdict.seed()));
     }
 }

@@ -68,7 +68,8 @@ final class FeedbackPage {
         Lab.Test test = verdict.test();
         String why = "";
         if (!verdict.passed()) {
-            why = html("%s<br>%s", words.reason(verdict.reason()), test.hint().in(words.portuguese()));
+            String hint = verdict.hint(words);
+            why = html(hint.isEmpty() ? "%s" : "%s<br>%s", words.reason(verdict.reason()), hint);
             String seed = Long.toString(verdict.seed());
             why += test.hidden() ? "" : html("<br>%s", words.say("try-it", test.number(), seed));
         }

@@ -140,7 +140,7 @@ final class GradeCommand extends LabCommand.Base {
         } else if (only != null) {
             Submission.named(only, all, words).forEach(each -> chosen.add(each.id()));
         }
-        if (ToolProvider.getSystemJavaCompiler() == null) {
+        if (ToolProvider.getSystemJavaCompiler() == null && all.stream().noneMatch(GradeCommand::hasPython)) {
             throw new IllegalArgumentException(words.say("needs-jdk", System.getProperty("java.home")));
         }
         List<Submission> judged = judged(all, lateness, grades, export, words);
@@ -162,6 +162,15 @@ final class GradeCommand extends LabCommand.Base {
             });
         }
         return finish(files, tests, grades, book, programs, words, out);
+    }
+
+    /** Python is graded without a compiler, which the Java in the archive for Linux lacks. */
+    private static boolean hasPython(Submission submission) {
+        try {
+            return !Sources.of(submission.files()).python().isEmpty();
+        } catch (IOException e) {
+            return false; // its grade names the error
+        }
     }
 
     private boolean isChosen(Submission submission) {

@@ -56,6 +56,16 @@ final class Judge {
         int points() {
             return passed() ? test.points() : 0;
         }
+
+        /**
+         * Returns the hint of a failed test. Empty after an exception or an endless loop: the reason names the line, and a
+         * hint about the algorithm would mislead. A message to the node itself is an error of the algorithm.
+         */
+        String hint(Words words) {
+            boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
+            boolean stopped = reason.startsWith("kernel-threw ") || reason.contains(" did not return within ");
+            return stopped && !toItself ? "" : test.hint().in(words.portuguese());
+        }
     }
 
     /** Runs a test, until the first run that fails. */

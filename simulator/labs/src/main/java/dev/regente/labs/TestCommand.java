@@ -99,8 +99,9 @@ final class TestCommand extends LabCommand.Base {
             String seedText = Long.toString(verdict.seed());
             out.println(
                     words.say("run-failed", verdict.runs() + 1, test.runs(), seedText, words.reason(verdict.reason())));
-            if (!test.hint().en().isEmpty()) {
-                out.println("   " + test.hint().in(words.portuguese()));
+            String hint = verdict.hint(words);
+            if (!hint.isEmpty()) {
+                out.println("   " + hint);
             }
             String command = command(
                     "lab", "test", project.toString(), "--test", Integer.toString(test.number()), "--seed", seedText);

@@ -8,6 +8,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -116,6 +117,28 @@ class PythonLabsIT {
                 .toList();
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}[1]                 | stopped with an error: ring.py, line 4: KeyError | false
+            self.send(self.id, 1) | sends a message to itself                        | true
+            pass                  | do not agree                                     | true
+            """)
+    void onlyErrorsOfTheAlgorithmGetTheHint(String statement, String reason, boolean hinted) throws IOException {
+        Path project = directory.resolve("ring");
+        lab("new", Course.files("ring").directory().toString(), project.toString(), "--language", "python");
+        Files.writeString(project.resolve("ring.py"), """
+                from regente import Node
+                class Ring(Node):
+                    def on_start(self):
+                        %s
+                """.formatted(statement));
+        lab("test", project.toString(), "--test", "4", "--lang", "en");
+        assertThat(out.toString()).contains(reason);
+        assertThat(out.toString()
+                        .contains(Course.lab("ring").tests().get(3).hint().en()))
+                .isEqualTo(hinted);
+    }
+
     @Test
     @EnabledOnOs(OS.LINUX)
     void sandboxGradesPythonAndRefusesFiles() throws IOException {
@@ -129,6 +152,26 @@ class PythonLabsIT {
         }
         assertThat(out.toString()).containsPattern("ana +100 of").containsPattern("bia +0 of");
         assertThat(directory.resolve("out/grades.csv")).content().contains("uses open");
+    }
+
+    @Test
+    void pythonIsGradedByJavaWithoutCompiler() throws Exception {
+        Path submissions = Files.createDirectory(directory.resolve("in"));
+        Files.writeString(submissions.resolve("ana.py"), reference("ring"));
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "--limit-modules=java.se,jdk.management,jdk.zipfs",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NodeCommandIT.Launcher.class.getName()));
+        command.addAll(List.of("grade", "in", "--lab=ring", "--lang=en", "--python-without-sandbox"));
+        Process process = new ProcessBuilder(command)
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+        assertThat(process.inputReader().lines()).anyMatch(line -> line.matches("ana +100 of.*"));
+        assertThat(process.waitFor()).isZero();
     }
 
     @Test
