@@ -4,13 +4,12 @@ window.randomVisitor = (() => {
   const errors = [];
   addEventListener("error", event => errors.push(event.message));
   addEventListener("unhandledrejection", event => errors.push(String(event.reason?.stack ?? event.reason)));
-  let state = 1, clock = 0;
+  let state = 1;
   const below = bound => (state = state * 48271 % 2147483647) % bound, pick = list => list[below(list.length)];
   const key = name => document.body.dispatchEvent(new KeyboardEvent("keydown", {key: name, bubbles: true}));
   const pause = () => new Promise(done => { const channel = new MessageChannel(); channel.port1.onmessage = done; channel.port2.postMessage(0); });
 
   // the visitor is the page's only clock, so that a busy machine changes nothing
-  const {tick} = page;
   page.tick = () => {};
 
   async function settle() {
@@ -20,7 +19,7 @@ window.randomVisitor = (() => {
 
   async function frames(count) {
     for (let i = 0; i < count; i++) {
-      tick(clock += 100);
+      page.frame(100);
       await settle();
     }
   }
@@ -67,6 +66,7 @@ window.randomVisitor = (() => {
     const {film} = page.run, {time} = page, node = id => film.node(Number(id), time), found = [];
     const events = id => film.lines.slice(0, film.events(time)).map(line => JSON.parse(line)).filter(e => e.node === Number(id));
     const ids = list => list.match(/\d+/g);
+    const voters = id => [film.head.voters ?? film.nodes, ...events(id).flatMap(e => e.explained ?? []).filter(why => why.key === "members").map(why => ids(why.voters))].map(String);
     const claims = [
       [/^Node (\d+) leads$/, id => node(id).leads],
       [/Node (\d+) waits before it asks for votes/, id => node(id).role === "seeking"],
@@ -79,6 +79,9 @@ window.randomVisitor = (() => {
       [/^(\d+): I lead:/, id => node(id).leads],
       [/^(\d+): I could win/, id => !node(id).leads],
       [/^(\d+): I still follow (\d+)/, (id, leader) => node(id).leader === Number(leader)],
+      [/^(\d+): The voters are now (.*)/, (id, list) => String(ids(list)) === voters(id).at(-1) && voters(id).at(-1) !== voters(id).at(-2)],
+      [/^(\d+): I have no vote/, id => !node(id).votes],
+      [/[a-z]\(|must always hold|\bn\d/, () => false], // the syntax of scenarios and traces
       [/majority/, () => !film.database],
       [/undefined|NaN|null|quarantine|has a majority|[{}]/, () => false],
     ];

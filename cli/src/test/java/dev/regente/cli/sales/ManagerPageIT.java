@@ -13,6 +13,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -292,14 +293,20 @@ class ManagerPageIT extends PagesFixture {
         assertThat(browser.all("button, nav a")).noneMatch(WebElement::isDisplayed);
         assertThat(browser.text("#total")).contains("1.670,00");
         browser.print(false);
-        assertThat(browser.number("import('/web/charts.js').then(({bars}) => {const days = Array.from({length: 45},"
-                        + " (_, i) => ({label: '28 dez', total: 1000 + 13000 * i, count:"
-                        + " 1}));bars(document.getElementById('spans'), days, 'x');const picture = document.querySelector('#spans"
-                        + " svg').getBoundingClientRect();return [...document.querySelectorAll('#spans text')].filter(text =>"
-                        + " {const place = text.getBoundingClientRect();return place.left < picture.left || place.right >"
-                        + " picture.right}).length})"))
-                .as("labels that leave the picture")
-                .isZero();
+        for (int days : List.of(1, 9, 10, 21, 31, 45, 120)) {
+            assertThat(browser.ask("""
+                            import('/web/charts.js').then(({bars}) => {
+                              const chart = document.getElementById('spans'), box = each => each.getBoundingClientRect();
+                              bars(chart, Array.from({length: %d}, (_, i) => ({label: '28 dez', total: 1000 + 13000 * i, count: 1})), 'x');
+                              const all = box(chart), labels = [...chart.querySelectorAll('text, th, .number')].map(box);
+                              const meet = (a, b) => Math.min(a.right, b.right) > Math.max(a.left, b.left) + 1
+                                && Math.min(a.bottom, b.bottom) > Math.max(a.top, b.top) + 1;
+                              return labels.filter(a => a.left >= all.left - 1 && a.right <= all.right + 1 && a.top >= all.top - 1
+                                && a.bottom <= all.bottom + 1 && !labels.some(b => a !== b && meet(a, b))).length;
+                            })""".formatted(days)))
+                    .as("the days and totals that can be read, of %d days", days)
+                    .isEqualTo(2L * days);
+        }
     }
 
     /** A browser opens at most six connections to a node. Event streams of many tabs must not use them all. */

@@ -165,6 +165,26 @@ class ShopIT extends PagesFixture {
         takePictures("sell-desktop");
     }
 
+    /** A second line would push the result of a sale below the keyboard. */
+    @Test
+    void headerKeepsToOneLineInBothLanguages() {
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        for (String lost : List.of("Sem conexão", "No connection")) {
+            for (int width : List.of(320, 375, 440)) {
+                browser.phone(width, 380);
+                assertThat(browser.script(
+                                "document.getElementById('link').textContent = arguments[0];"
+                                        + "const top = document.querySelector('.top');"
+                                        + "return top.offsetHeight < 60 && top.scrollWidth <= arguments[1]",
+                                lost,
+                                width))
+                        .as("%s at %d px", lost, width)
+                        .isEqualTo(true);
+            }
+            browser.click("#language");
+        }
+    }
+
     @Test
     void returnNeedsNoMinusKey() throws Exception {
         browser.phone();

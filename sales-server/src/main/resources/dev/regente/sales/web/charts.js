@@ -5,13 +5,11 @@ import { money, number, rounded, say } from './words.js';
 
 const WIDEST = 900;
 const NARROWEST = 320;
-// The width of a label, in pixels.
-const LABEL = 58;
-// Room beside the first and the last bar, whose labels are wider than they are.
-const SIDE = 28;
-const HEIGHT = 240;
-const BOTTOM = 28;
-const TOP = 24;
+// The width and the height of a label, in pixels.
+const LABEL = 66;
+const LINE = 14;
+// The height of the longest bar.
+const ROOM = 180;
 
 const widthOf = (parent) => Math.min(WIDEST, Math.max(NARROWEST, parent.clientWidth || WIDEST));
 
@@ -24,9 +22,6 @@ const resizes = new ResizeObserver((entries) => {
   }
 });
 
-// The maximum number of horizontal bars on a narrow screen.
-const MAX_HORIZONTAL = 31;
-
 /** Creates horizontal bars, each between its label and its total, which are readable on a phone. */
 function horizontalBars(items, title) {
   const most = Math.max(...items.map((item) => Math.abs(Number(item.total))), 0.01);
@@ -38,7 +33,7 @@ function horizontalBars(items, title) {
   })));
 }
 
-/** Draws a bar chart, with vertical bars if there is room. Each item: {label, total, count}. */
+/** Draws a bar chart, with vertical bars if there is room for the label and the total of each. Each item: {label, total, count}. */
 export function bars(parent, items, title) {
   if (!lastBars.has(parent)) resizes.observe(parent);
   lastBars.set(parent, { width: widthOf(parent), items, title });
@@ -46,35 +41,35 @@ export function bars(parent, items, title) {
     show(parent, make('p', {}, say('empty')));
     return;
   }
-  if (widthOf(parent) < 560 && items.length <= MAX_HORIZONTAL) {
+  // the width on the screen, so that text keeps its size
+  const width = widthOf(parent);
+  const step = width / items.length;
+  if (width < 560 || step < LINE + 1) {
     show(parent, horizontalBars(items, title));
     return;
   }
   const most = Math.max(...items.map((item) => Number(item.total)), 0.01);
-  // the width on the screen, so that text keeps its size on a phone
-  const width = widthOf(parent);
-  const step = (width - 2 * SIDE) / items.length;
   const barWidth = Math.min(step * 0.66, 90);
-  const room = HEIGHT - BOTTOM - TOP;
-  const labelEvery = Math.ceil(LABEL / step);
-  // if there is no room for all labels, the longest bar still gets one
-  const first = items.findIndex((item) => Number(item.total) === most) % labelEvery;
+  const turned = step < LABEL + 6;
+  const margin = (turned ? LABEL : LINE) + 12;
+  const base = margin + ROOM;
+  // a text that starts or ends at a point if it is turned, and else stands above or below it
+  const text = (x, y, anchor, words, more) => draw('text', turned
+    ? { transform: `translate(${x + 4} ${y}) rotate(-90)`, 'text-anchor': anchor, ...more }
+    : { x, y: anchor === 'end' ? y + LINE : y, 'text-anchor': 'middle', ...more }, words);
   const drawn = items.map((item, i) => {
-    const height = Math.max((Number(item.total) / most) * room, 1);
-    const x = SIDE + step * i + (step - barWidth) / 2;
-    const y = HEIGHT - BOTTOM - height;
-    const group = draw('g', {}, draw('title', {}, `${item.label}: ${money(item.total)} (${number(item.count)})`),
-      draw('rect', { x, y, width: barWidth, height, rx: 4 }));
-    if (i % labelEvery === first) {
-      group.append(
-        draw('text', { x: x + barWidth / 2, y: y - 7, 'text-anchor': 'middle', class: 'value' }, rounded(Number(item.total))),
-        draw('text', { x: x + barWidth / 2, y: HEIGHT - 8, 'text-anchor': 'middle' }, item.label));
+    const height = Math.max((Number(item.total) / most) * ROOM, 0);
+    const x = step * (i + 0.5);
+    const group = draw('g', {}, draw('title', {}, `${item.label}: ${money(item.total)} (${number(item.count)})`), text(x, base + 6, 'end', item.label));
+    if (item.count > 0) {
+      group.append(draw('rect', { x: x - barWidth / 2, y: base - height, width: barWidth, height, rx: 3 }),
+        text(x, base - height - 6, 'start', rounded(Number(item.total)), { class: 'value' }));
     }
     return group;
   });
   const summary = items.map((item) => `${item.label}: ${money(item.total)}`).join('; ');
-  show(parent, draw('svg', { viewBox: `0 0 ${width} ${HEIGHT}`, role: 'img', 'aria-label': `${title}. ${summary}` },
-    draw('line', { x1: 0, x2: width, y1: HEIGHT - BOTTOM, y2: HEIGHT - BOTTOM }), ...drawn));
+  show(parent, draw('svg', { viewBox: `0 0 ${width} ${base + margin}`, role: 'img', 'aria-label': `${title}. ${summary}` },
+    draw('line', { x1: 0, x2: width, y1: base, y2: base }), ...drawn));
 }
 
 // A longer ranking shows only these rows until the reader asks for all.

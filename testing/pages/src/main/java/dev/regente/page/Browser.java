@@ -33,7 +33,7 @@ import org.openqa.selenium.logging.LogType;
  * them: each test begins with {@link #newVisitor}. Tests that use it have the tag {@code browser}.
  */
 public final class Browser {
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    static final Duration LIMIT = Duration.ofMinutes(5);
 
     /** Browsers by language, which is fixed when a browser starts. */
     private static final Map<String, Browser> SHARED = new HashMap<>();
@@ -97,7 +97,12 @@ public final class Browser {
 
     /** Sets the touch screen of a phone. The window itself cannot be made that narrow. */
     public void phone() {
-        emulate(390, 844, true);
+        phone(390, 844);
+    }
+
+    /** Sets the touch screen of a phone of this size. */
+    public void phone(int width, int height) {
+        emulate(width, height, true);
     }
 
     /** Sets what a phone's open keyboard and the browser's bars leave of its screen. */
@@ -133,6 +138,12 @@ public final class Browser {
     /** Shows pages as they are printed, or as on a screen again. */
     public void print(boolean printed) {
         driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("media", printed ? "print" : ""));
+    }
+
+    /** Asks the pages in this tab for as little motion as possible, or no longer. */
+    public void reduceMotion(boolean reduced) {
+        Map<String, String> feature = Map.of("name", "prefers-reduced-motion", "value", reduced ? "reduce" : "");
+        driver.executeCdpCommand("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
     }
 
     /** Swipes up with a finger, from this position. */

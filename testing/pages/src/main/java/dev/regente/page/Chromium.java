@@ -10,6 +10,7 @@ import org.openqa.selenium.chrome.ChromeDriverService;
 import org.openqa.selenium.chrome.ChromeOptions;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.http.ClientConfig;
 
 /** Starts the installed Chromium in headless mode. */
 final class Chromium {
@@ -43,7 +44,9 @@ final class Chromium {
                 .usingDriverExecutable(program("chromedriver").toFile())
                 .usingAnyFreePort()
                 .build();
-        return new ChromeDriver(service, options);
+        // by default the client gives up on a script before the browser does
+        return new ChromeDriver(
+                service, options, ClientConfig.defaultConfig().readTimeout(Browser.LIMIT.plusMinutes(1)));
     }
 
     private static Path program(String name) {

@@ -12,14 +12,18 @@ import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.openqa.selenium.Keys;
 
 /** Whatever a visitor does, the playground answers, says what is true, and fits the screen. */
 class NeverMisleadsIT extends PlaygroundFixture {
     private void openWithRandomVisitor() throws IOException {
         open(page());
-        pause();
-        try (InputStream script = NeverMisleadsIT.class.getResourceAsStream("/random-visitor.js")) {
+        load("/random-visitor.js");
+    }
+
+    private void load(String resource) throws IOException {
+        try (InputStream script = NeverMisleadsIT.class.getResourceAsStream(resource)) {
             browser.script(new String(script.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
@@ -31,6 +35,11 @@ class NeverMisleadsIT extends PlaygroundFixture {
         Random seeds = new Random(Long.getLong("regente.seed", 1));
         browser.viewport(700, 560); // a small picture is drawn faster
         openWithRandomVisitor();
+        if (!Boolean.getBoolean("regente.long")) {
+            // its messages circle without a pause: 50,000 events, which each change computes again
+            browser.script("const all = playground.page.dialogs.bundled, name = 'an-orphan-token-circles-for-ever';"
+                    + "all[name] = all[name].replace('latency: 1ms', 'latency: 20ms')");
+        }
         SoftAssertions all = new SoftAssertions();
         for (String name : BundledScenarios.names()) {
             all.assertThat(visit(name, seeds, presses)).as(name).isEmpty();
@@ -56,20 +65,22 @@ class NeverMisleadsIT extends PlaygroundFixture {
                 .isEqualTo(true);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-        leave 5; leave 1; crash 4
-        leave 2; crash 5; join 2; restart 5
-        crash 5; crash 4; crash 3; restart 3; restart 5; pause 5
-        """)
-    void captionsAndThoughtsAreTrueAtEachMoment(String actions) throws IOException {
+    @Test
+    void captionsAndThoughtsAreTrueAtEachMoment() throws IOException {
         openWithRandomVisitor();
+        readAfterEach("leave 5; leave 1; crash 4");
+        readAfterEach("leave 2; crash 5; join 2; restart 5");
+        readAfterEach("crash 5; crash 4; crash 3; restart 3; restart 5; pause 5");
+    }
+
+    private void readAfterEach(String actions) {
+        browser.ask("playground.page.openOwn()");
         for (String action : actions.split("; ")) {
             String[] words = action.split(" ");
             browser.ask("playground.page.actions.change('kill', [{do: '%s', what: %s}])".formatted(words[0], words[1]));
             computeAhead(2500);
             assertThat((List<?>) browser.ask("randomVisitor.readOn()"))
-                    .as(action)
+                    .as("%s of %s", action, actions)
                     .isEmpty();
             assertThat(browser.text("#said")).isEmpty();
             showAt("page.run.film.end");
@@ -107,7 +118,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     /** The elements that leave the window sideways, or on a desktop at all, and texts in a column of a few letters. */
     private Object misplaced() {
         return browser.ask(
-                "[...document.querySelectorAll('header h1, nav button, #theatre p, #stage [data-node] *, #choices,"
+                "[...document.querySelectorAll('header h1, header select, nav button, #theatre p, #stage [data-node] *, #choices,"
                         + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
                         + " const box = each.getBoundingClientRect(), letters = each.textContent.length;"
                         + " return box.height > 0 && (box.left < 0 || box.right > innerWidth + 1 || box.top < 0 && !scrollY"
@@ -115,26 +126,45 @@ class NeverMisleadsIT extends PlaygroundFixture {
                         + " }).map(each => each.id || each.textContent)");
     }
 
+    /** In a ring and a star, whole and split, whichever node leads. Up to five nodes show all notes, but for a small star. */
+    @ParameterizedTest
+    @ValueSource(strings = {"en", "pt"})
+    void nothingOnTheStageCoversANote(String language) throws IOException {
+        open(page() + "?lang=" + language);
+        load("/covered-notes.js");
+        for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}}) {
+            browser.viewport(size[0], size[1]);
+            assertThat((List<?>) browser.ask("coveredNotes()"))
+                    .as("%d x %d", size[0], size[1])
+                    .isEmpty();
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({"en, desktop", "pt, desktop", "en, phone", "pt, phone"})
     void everythingFitsTheScreen(String language, String device) {
         if (device.equals("phone")) {
-            browser.phone();
+            browser.phone(375, 667);
         } else {
             browser.viewport(1280, 720);
         }
         String name = device + "-" + language;
         open(page() + "?lang=" + language);
-        pause();
         browser.awaitText("#purpose", language.equals("en") ? "elects a leader so that" : "elege um líder para que");
         assertThat(List.of("#purpose", "#play")).allMatch(browser::inWindow);
         assertThat(misplaced()).isEqualTo(List.of());
         browser.picture("first-" + name);
+        setOption("algorithm", "database"); // it has the longest name
+        browser.await("!!document.querySelector('.database')");
+        assertThat(misplaced()).isEqualTo(List.of());
+        assertThat(browser.count(".crowded")).as("notes without room").isZero();
+        browser.picture("database-" + name);
 
         challenge("two-leaders", ":");
         browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
         browser.ask("playground.page.actions.cut([[1, 2]])");
         browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
+        assertThat(browser.text("#play")).isEqualTo(language.equals("en") ? "Play" : "Continuar");
         browser.ask(
                 "playground.page.chapter(1), playground.page.say(playground.page.words.elsewhere), playground.page.play(false)");
         assertThat(misplaced()).isEqualTo(List.of());

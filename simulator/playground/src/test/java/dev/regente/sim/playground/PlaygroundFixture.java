@@ -11,7 +11,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A new visitor of the playground for each test, and what visitors do. */
+/**
+ * A new visitor of the playground for each test, and what visitors do. The page does not play by itself, so a test acts
+ * at the same moment of a run on any machine, and the browser draws few frames.
+ */
 @Tag("browser")
 abstract class PlaygroundFixture {
     @TempDir
@@ -23,6 +26,7 @@ abstract class PlaygroundFixture {
     void visit() {
         browser = Browser.newVisitor("en");
         browser.screen(1440, 900);
+        browser.reduceMotion(true);
     }
 
     /** The browser cannot clear the storage of files, in which the page keeps its language. */
@@ -45,6 +49,12 @@ abstract class PlaygroundFixture {
         browser.open(url);
         browser.await("!!window.playground && (playground.ready || !!playground.failed)");
         assertThat(browser.ask("playground.failed || null")).isNull();
+        redraw();
+    }
+
+    /** Brings the page up to date, as its next frame would. */
+    void redraw() {
+        browser.ask("playground.page.frame(0)");
     }
 
     /** Sets an option at the top of the page. */
@@ -67,6 +77,7 @@ abstract class PlaygroundFixture {
                         + "'))"))
                 .isEqualTo(true);
         browser.await("!playground.page.changing");
+        redraw();
     }
 
     /** Returns the nodes that this element covers. */
@@ -83,15 +94,20 @@ abstract class PlaygroundFixture {
                 + " document.getElementById('story').innerText.includes('" + text + "'))");
     }
 
+    /** Plays frame by frame, without waiting between them, and pauses at the first in which an expression is true. */
     void playUntil(String expression) {
-        playUntil(expression, 4);
-    }
-
-    void playUntil(String expression, int speed) {
-        browser.ask("playground.page.speed = " + speed);
-        browser.ask("playground.page.play(true)");
-        browser.await(expression);
-        pause();
+        browser.await("""
+                (async page => {
+                  page.play(false);
+                  for (let i = 0; i < 100 && !(%1$s); i++) {
+                    page.play(true);
+                    page.frame(100);
+                    page.play(false);
+                    await page.run.working;
+                  }
+                  page.frame(0);
+                  return !!(%1$s);
+                })(playground.page)""".formatted(expression));
     }
 
     /** Opens a challenge, and waits until it shows its task. */
@@ -105,6 +121,7 @@ abstract class PlaygroundFixture {
         browser.click("[data-do='scenarios']");
         browser.click("[data-name='" + name + "']");
         browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
+        redraw();
     }
 
     /** Shows a moment that has been computed. */

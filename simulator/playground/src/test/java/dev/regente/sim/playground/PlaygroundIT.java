@@ -15,6 +15,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,6 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.picture("playground");
 
-        pause();
         browser.click("[data-node='5']");
         assertThat(browser.accessibilityViolations()).isEmpty();
         assertThat(nodesBehind("#choices")).isEmpty();
@@ -44,6 +44,7 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.press(Keys.SPACE); // the focus is on node 5 again
         assertThat(browser.ask("playground.page.playing && !playground.page.choices.open"))
                 .isEqualTo(true);
+        browser.await("playground.node(4).role === 'seeking' || playground.node(4).leads"); // by the browser's frames
         playUntil("playground.leaders.join() === '4'");
         assertThat(browser.text("#says")).isEqualTo("Node 4 leads");
         assertThat(browser.text("#why"))
@@ -74,10 +75,7 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.click("#heal");
         browser.await("!playground.page.changing");
 
-        String underWay = "playground.page.run.film.underWay(playground.time).some(each => each.kind !== 'lost')";
-        do {
-            playUntil(underWay, 1);
-        } while (!Boolean.TRUE.equals(browser.ask(underWay))); // it may arrive before the pause
+        playUntil("page.run.film.underWay(page.time).some(each => each.kind !== 'lost')");
         browser.ask("(each => playground.page.actions.chooseMessage(each.id, {x: 50, y: 50}))("
                 + "playground.page.run.film.underWay(playground.time).find(each => each.kind !== 'lost'))");
         assertThat(browser.text("#choices")).contains("“", "”");
@@ -85,13 +83,13 @@ class PlaygroundIT extends PlaygroundFixture {
 
         long past = browser.number("Math.round(playground.time)");
         playUntil("playground.time > " + (past + 900));
+        long later = browser.number("Math.round(playground.time)");
         browser.press(Keys.ARROW_LEFT);
-        assertThat(browser.number("Math.round(playground.time)")).isLessThan(past + 900);
+        assertThat(browser.number("Math.round(playground.time)")).isLessThan(later);
         browser.ask("playground.page.seek(" + past + ")");
         browser.click("[data-node='5']");
         choose("Start it again");
         browser.await("document.querySelectorAll('#timeline div button').length === 1"); // the old course stays visible
-        pause();
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.picture("playground-split");
 
@@ -105,7 +103,6 @@ class PlaygroundIT extends PlaygroundFixture {
         String text = (String) browser.ask("playground.text()");
         Path saved = Files.writeString(folder.resolve("saved.html"), (String) browser.ask("playground.file()"));
         open(saved.toUri().toString());
-        pause();
         assertThat(browser.ask("playground.node(5).up")).isEqualTo(true);
         assertThat(browser.ask("playground.recording()")).isEqualTo(recording);
 
@@ -167,9 +164,7 @@ class PlaygroundIT extends PlaygroundFixture {
                 "two-dead-in-a-row-break-the-ring", "Node 2 cannot pass on the election message",
                 "a-lost-coordinator-message-costs-another-election", "Node 2 begins another election");
         points.forEach((name, point) -> {
-            browser.click("[data-do='scenarios']");
-            browser.click("[data-name='" + name + "']");
-            browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
+            scenario(name);
             browser.script(
                     "const page = playground.page; page.play(false); page.seek(PlaygroundDialogs.BEGIN[arguments[0]] || 0);"
                             + " page.playing = true; for (let shown = 0; shown < 10000; shown += 20) page.advance(20);"
@@ -187,7 +182,6 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void votersLeaveAndJoin() {
         open(page());
-        pause();
         browser.click("[data-node='2']");
         choose("Take its vote away");
         playUntil("!playground.node(2).votes");
@@ -197,9 +191,7 @@ class PlaygroundIT extends PlaygroundFixture {
         playUntil("playground.node(2).votes");
         assertThat(browser.text("#story")).contains("Node 2 loses its vote", "Node 2 gets a vote");
 
-        browser.click("[data-do='scenarios']");
-        browser.click("[data-name='two-changes-of-members-elect-two-leaders']");
-        browser.await("!document.querySelector('dialog[open]') && playground.page.run.course.over");
+        scenario("two-changes-of-members-elect-two-leaders");
         browser.ask("playground.page.seek(4500)");
         browser.awaitText("#why", "For node 5 the voters are 1, 2, 3, 4 and 5, for node 3 they are 1, 2 and 3");
         assertThat(browser.accessibilityViolations()).isEmpty();
@@ -215,7 +207,7 @@ class PlaygroundIT extends PlaygroundFixture {
     private String resultOf(String action) {
         browser.ask("playground.page.actions." + action);
         browser.await("!playground.page.changing && playground.page.run.course.over");
-        browser.ask("playground.page.show()");
+        redraw();
         return browser.text("#tries");
     }
 
@@ -228,12 +220,17 @@ class PlaygroundIT extends PlaygroundFixture {
                 .startsWith("Not yet: it never happens that two nodes lead at once. Press Play");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
-                .startsWith("Done in one move");
+                .startsWith("Done in one move")
+                .endsWith("Press Play to watch.");
+        playUntil("playground.leaders.length === 2");
+        assertThat(browser.text("#tries")).startsWith("Done in one move").doesNotContain("Play");
         String solution = (String) browser.ask("playground.text()");
 
         challenge("three-wins", "Let node 3 win");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 4}])"))
                 .startsWith("Not yet: node 4 is killed, which is not allowed. Undo");
+        awaitWholeStory("Node 4 is killed, which is not allowed");
+        assertThat(browser.text("main")).doesNotContain("crashed(", "always");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("cut([[4, 1], [4, 2], [4, 3], [5, 1], [5, 2], [5, 3]])"))
                 .as("one line")
@@ -260,6 +257,7 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.ask("playground.frames.splice(0)");
         browser.ask("playground.page.play(true)");
         browser.await("playground.frames.length > 40");
+        pause();
         @SuppressWarnings("unchecked")
         List<Number> frames = (List<Number>) browser.ask("[...playground.frames].sort((a, b) => a - b)");
         double median = frames.get(frames.size() / 2).doubleValue();
@@ -274,10 +272,8 @@ class PlaygroundIT extends PlaygroundFixture {
 
         setOption("algorithm", "bully");
         browser.await("playground.page.run.film.nodes.length === 100 && playground.leaders.join() === '100'");
-        long killed = System.nanoTime();
-        browser.ask("void playground.page.actions.change('kill', [{do: 'crash', what: 100}])");
-        browser.await("playground.leaders.join() === '99'");
-        System.out.printf("100 nodes: elected again after %.1f s%n", (System.nanoTime() - killed) / 1e9);
+        browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 100}])");
+        playUntil("playground.leaders.join() === '99'");
 
         browser.screen(640, 450); // a small window, or a large zoom
         open(page());
@@ -288,7 +284,6 @@ class PlaygroundIT extends PlaygroundFixture {
         open(page());
         assertThat(browser.tooWide()).isFalse();
         assertThat(browser.accessibilityViolations()).isEmpty();
-        pause();
         browser.click("[data-node='5']");
         browser.picture("playground-phone");
         choose("Kill it");
@@ -321,8 +316,11 @@ class PlaygroundIT extends PlaygroundFixture {
         server.start();
         try {
             String address = "http://127.0.0.1:" + server.getAddress().getPort() + "/";
+            browser.reduceMotion(false);
             open(address + "pt/");
             browser.awaitText("#says", "O nó 5 lidera");
+            assertThat(browser.ask("playground.page.playing")).isEqualTo(true);
+            browser.reduceMotion(true);
             open(address + "?scenario=exercise-1&lang=en");
             assertThat(browser.text("h1")).isEqualTo("exercise 1");
             assertThat((String) browser.ask("Sharing.link({})")).startsWith(address + "#");
@@ -342,13 +340,21 @@ class PlaygroundIT extends PlaygroundFixture {
     @Test
     void linkThatUnpacksToAGigabyteIsRefused() throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+        String link;
+        try (GZIPOutputStream out = new GZIPOutputStream(packed, true)) {
             byte[] megabyte = " ".repeat(1_000_000).getBytes(StandardCharsets.US_ASCII);
-            for (int i = 0; i < 1000; i++) {
-                out.write(megabyte);
+            out.write(megabyte);
+            out.flush();
+            int first = packed.size();
+            out.write(megabyte);
+            out.flush();
+            // each further megabyte packs to the same bytes
+            byte[] next = Arrays.copyOfRange(packed.toByteArray(), first, packed.size());
+            for (int i = 2; i < 1000; i++) {
+                packed.write(next);
             }
+            link = Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
         }
-        String link = Base64.getUrlEncoder().withoutPadding().encodeToString(packed.toByteArray());
         browser.open(page() + "?lang=en#" + link);
         browser.awaitText("#loading", "more than 20 MB");
     }

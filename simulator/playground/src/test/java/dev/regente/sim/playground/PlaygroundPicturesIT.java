@@ -17,7 +17,6 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
     void newLeaderAfterCrash(String language, String name) {
         browser.viewport(1280, 800);
         open(page() + "?lang=" + language);
-        pause();
         computeAhead(2000);
         showAt("1500");
         browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 5}])");
@@ -37,7 +36,7 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
         scenario("two-servers-and-a-database");
         showAt("3400");
         browser.awaitText("[data-node='3']", "left");
-        browser.picture("playground-database");
+        browser.picture("lease-store");
     }
 
     @Test
@@ -46,8 +45,6 @@ class PlaygroundPicturesIT extends PlaygroundFixture {
         assertThat(SimCommand.commandLine().execute("run", "a-partition-makes-two-leaders", "--html", html.toString()))
                 .isZero();
         browser.viewport(1280, 760);
-        browser.beforeEachPage(
-                "const real = matchMedia; window.matchMedia = query => real(query.includes('reduced-motion') ? 'all' : query)");
         browser.open(html.toUri().toString());
         browser.await("!!window.regente && regente.ready");
         browser.click("#chapters .two-leaders");

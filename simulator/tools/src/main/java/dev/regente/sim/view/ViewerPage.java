@@ -26,6 +26,7 @@ public final class ViewerPage implements AutoCloseable {
             "trace.js",
             "story.js",
             "story-words.js",
+            "expectation-words.js",
             "stage.js",
             "film.js",
             "countdowns.js",

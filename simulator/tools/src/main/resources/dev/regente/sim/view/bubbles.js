@@ -9,7 +9,7 @@ class Bubbles {
 
   /** Shows these thoughts, the most important one first: [{id, text}]. One without room is left out. */
   show(thoughts) {
-    const {stage} = this, key = JSON.stringify([thoughts, stage.arranged, stage.w, stage.h, this.others.map(each => each.hidden)]);
+    const {stage} = this, key = JSON.stringify([thoughts, stage.noted, stage.w, stage.h, this.others.map(each => each.hidden)]);
     if (key !== this.key) this.place(thoughts);
     this.key = key;
     for (const {id} of stage.picture.nodes) stage.button(id).classList.toggle("thinks", this.below.includes(id));

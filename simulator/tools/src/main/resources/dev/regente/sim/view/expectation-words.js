@@ -1,4 +1,4 @@
-/** Says an expectation of a scenario in words, for the reader of a challenge. */
+/** Says an expectation of a scenario in words, for a challenge and for the story. */
 const ExpectationWords = {
   /** Properties, in English and Portuguese. One that takes a node or none has two entries. */
   properties: {
@@ -28,6 +28,7 @@ const ExpectationWords = {
     "started 0": ["a node starts", "um nó é iniciado"], "started 1": ["node {0} starts", "o nó {0} é iniciado"],
     "sent 1": ["{0} is sent", "{0} é enviada"], "sent 2": ["{0} is sent ({1})", "{0} é enviada ({1})"],
     "received 1": ["{0} arrives", "{0} chega"], "received 2": ["{0} arrives ({1})", "{0} chega ({1})"],
+    "explained 1": ["a node reports “{0}”", "um nó informa “{0}”"],
     "stale-write-accepted 0": ["a late write of an old leader is accepted", "uma gravação atrasada de um líder antigo é aceita"],
     "stale-write-refused 0": ["a late write of an old leader is refused", "uma gravação atrasada de um líder antigo é recusada"],
     "no-stale-writes 0": ["no late write of an old leader is accepted", "nenhuma gravação atrasada de um líder antigo é aceita"],
@@ -53,15 +54,15 @@ const ExpectationWords = {
   property(text = "") {
     const [, not, name = text, list = ""] = /^(not )?([\w-]+)(?:\((.*)\))?$/.exec(text) || [], values = list.replace("->", "→").split(" ").filter(each => each);
     const known = Explained.own(ExpectationWords.properties, name + " " + values.length);
-    const said = known ? Thoughts.say(known, values) : Thoughts.say(ExpectationWords.other, [[name, ...values].join(" ").replaceAll("-", " ")]);
-    return not ? Thoughts.say(ExpectationWords.not, [said]) : said;
+    const said = known ? Words.either(known, values) : Words.either(ExpectationWords.other, [[name, ...values].join(" ").replaceAll("-", " ")]);
+    return not ? Words.either(ExpectationWords.not, [said]) : said;
   },
 
   /** Says what is wrong if the expectation with this text of the simulator is not met. */
   missed(text) {
     for (const [form, ...words] of ExpectationWords.forms) {
       const found = form.exec(text)?.groups;
-      if (found) return Thoughts.say(words, {...found, p: ExpectationWords.property(found.p), q: ExpectationWords.property(found.q), time: found.time?.replace(/(?<=\d)(?=[a-z])/, " ")});
+      if (found) return Words.either(words, {...found, p: ExpectationWords.property(found.p), q: ExpectationWords.property(found.q), time: found.time?.replace(/(?<=\d)(?=[a-z])/, " ")});
     }
     return "";
   },

@@ -45,7 +45,7 @@ class ReaderActions {
 
   /** Returns what a message says, and what will follow; of a kernel of one's own, the content of the message. */
   meaning({type, from, to, flight: {text}}) {
-    const known = Thoughts.meaning({type, text}, this.page.run.film.head), say = part => Thoughts.say(known.words[part], {...known.values, from, to});
+    const known = Thoughts.meaning({type, text}, this.page.run.film.head), say = part => Words.either(known.words[part], {...known.values, from, to});
     return known ? [{says: "“" + say(0) + "”"}, {says: say(1)}] : text && text !== type ? [{says: text.slice(0, 200)}] : [];
   }
 

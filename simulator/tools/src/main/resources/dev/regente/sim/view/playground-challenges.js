@@ -24,11 +24,11 @@ class Challenge {
   }
 
   /** Says what the task is; after a move, whether it is done. The simulator knows that before the reader has watched it. */
-  static says({film, over, choices = []}, time, playing) {
+  static says({film, over, choices = [], changedAt, shown}, time, playing) {
     const words = Words.get("playground"), moves = Challenge.moves(choices), {result} = film;
-    if (!moves) return Words.fill(words.task, [film.head.name]);
+    if (!moves) return Words.fill(words.task, [film.head.name, playing ? "" : words.thenPlay]);
     if (!over) return words.busy;
-    const watch = playing || time >= film.end - 100 ? "" : words.watch;
+    const watch = !playing && shown <= changedAt && time < film.end - 100 ? words.watch : ""; // until the reader goes on
     if (result?.held) return [moves === 1 ? words.doneAtOnce : Words.fill(words.done, [moves]), watch || words.keep].join(" ");
     const broken = (result?.expectations || []).filter(each => !each.held), first = broken.find(each => each.text.startsWith("always")) || broken[0];
     const why = first && ExpectationWords.missed(first.text);

@@ -116,7 +116,7 @@ class Run {
         await act(back);
         await act(...actions(state.waiting));
       }
-      const course = {film: new Film(new Thoughts()), seen: time, split: 0, prepared: -Infinity, yaml: old.yaml};
+      const course = {film: new Film(new Thoughts()), seen: time, shown: time, changedAt: time, split: 0, prepared: -Infinity, yaml: old.yaml};
       course.film.whole = old.film.whole;
       course.film.before = old.film.cuts.filter(each => each.at <= time);
       this.take(course, {...state, from: 0, trace: text});

@@ -84,7 +84,7 @@ Words.all.en.playground = {
     "three-wins": ["Let node 3 win while node 4 lives", "You may not kill node 4."],
     "one-cut": ["Stop the whole cluster with one cut", "Nodes 1 and 2 are dead already. You may not kill another."],
   },
-  task: "{0}: click a node, a message or a link, then press Play.", done: "Done in {0} moves. Can you do it in fewer?", doneAtOnce: "Done in one move: nobody needs fewer.",
+  task: "{0}: click a node, a message or a link{1}.", thenPlay: ", then press Play", done: "Done in {0} moves. Can you do it in fewer?", doneAtOnce: "Done in one move: nobody needs fewer.",
   missed: "Not yet{0}.", watch: "Press Play to watch.", keep: "“Share…” keeps your solution.", again: "Make another move, or undo.", otherwise: "Undo, and try something else.",
   stories: {
     "principal-returns": ["The boss comes back", "Node 4 leads in place of node 5. Now 5 returns."],
@@ -183,7 +183,7 @@ Words.all.pt.playground = {
     "three-wins": ["Faça o nó 3 vencer com o nó 4 em execução", "Você não pode derrubar o nó 4."],
     "one-cut": ["Pare o cluster inteiro com um só corte", "Os nós 1 e 2 já caíram. Você não pode derrubar outro."],
   },
-  task: "{0}: clique num nó, numa mensagem ou num enlace, e aperte Continuar.", done: "Feito em {0} ações. Consegue com menos?", doneAtOnce: "Feito com uma só ação: não dá para usar menos.",
+  task: "{0}: clique num nó, numa mensagem ou num enlace{1}.", thenPlay: ", e aperte Continuar", done: "Feito em {0} ações. Consegue com menos?", doneAtOnce: "Feito com uma só ação: não dá para usar menos.",
   missed: "Ainda não{0}.", watch: "Aperte Continuar para ver.", keep: "“Enviar…” guarda a sua solução.", again: "Faça outra ação, ou desfaça.", otherwise: "Desfaça e tente outra coisa.",
   stories: {
     "principal-returns": ["O titular volta", "O nó 4 lidera no lugar do nó 5. Agora o 5 volta."],

@@ -110,6 +110,11 @@ class Playground {
     requestAnimationFrame(this.tick);
     const passed = Math.min(100, now - (this.last || now));
     this.last = now;
+    this.frame(passed);
+  }
+
+  /** Lets these milliseconds pass on the screen, and shows what has changed. */
+  frame(passed) {
     if (!this.run.course || this.details.open) return;
     if (this.run.challenge && !this.posed) this.pose();
     const before = performance.now(), {film, course} = this.run;
@@ -158,7 +163,7 @@ class Playground {
 
   sayPlaying() { this.setIcon("play", this.playing ? "M3 2h4v12H3zM9 2h4v12H9z" : "M4 2v12l9-6z", this.playing ? this.words.stop : this.words.play); }
 
-  /** Sets the icon and the text of a button; a narrow screen shows only the icon. */
+  /** Sets the icon and the text of a button; a narrow screen shows only one of them. */
   setIcon(id, path, text) {
     const button = this.$(id);
     button.querySelector("path").setAttribute("d", path);
@@ -368,7 +373,10 @@ class Playground {
   listen() {
     document.querySelectorAll("[data-do]").forEach(button => button.addEventListener("click", () => this.commands[button.dataset.do]()));
     this.$("speed").addEventListener("change", event => { this.speed = Number(event.target.value); });
-    const narrow = matchMedia("(max-width: 700px), (max-height: 500px)"), place = () => this.$(narrow.matches ? "stage" : "player").append(this.$("heal"), this.$("undo"));
+    const narrow = matchMedia("(max-width: 700px), (max-height: 500px)"), place = () => {
+      this.$(narrow.matches ? "stage" : "player").append(this.$("heal"), this.$("undo"));
+      this.$(narrow.matches ? "language" : "speed").after(this.$("layout"));
+    };
     narrow.addEventListener("change", place);
     place(); // a narrow player has no room for them; the upper corners of the stage are free
     document.addEventListener("fullscreenchange", () => document.documentElement.classList.toggle("full", !!document.fullscreenElement));

@@ -9,6 +9,10 @@ class Stage {
   /** Up to this many nodes there is room for texts, and for a line between every two. */
   static FEW = 12;
   static SWARM = 800;
+  /** On a narrower stage, long notes have several lines. */
+  static NARROW = 480;
+  /** Nodes do not shrink below this radius to make room for their notes. */
+  static SMALL = 17;
 
   /**
    * Options: `layout` "ring" or "star"; `links` "all" or "ring", the links that are drawn; `arcs`, whether to leave room for arcs; `label`, the name of the picture for
@@ -22,6 +26,7 @@ class Stage {
     this.picture = {nodes: [], cuts: [], messages: []};
     this.buttons = new Map();
     this.places = new Map(); // by id: the present position and the target of a node
+    this.notes = new Map(); // by id: the box of a note that is shown, relative to its node
     this.covered = []; // what a page shows on the stage, as boxes {x, y, w, h}: no text is written there
     this.labels = []; // the types of the messages in transit
     this.drawn = null; // the line that the reader draws
@@ -63,6 +68,7 @@ class Stage {
     this.picture = picture;
     this.arrangeNodes();
     this.showNodes();
+    this.placeNotes();
     this.draw();
   }
 
@@ -72,6 +78,8 @@ class Stage {
     const {clientWidth: w, clientHeight: h} = this.element, sharp = Math.min(2, window.devicePixelRatio || 1);
     this.w = w;
     this.h = h;
+    this.narrow = w < Stage.NARROW;
+    this.element.classList.toggle("narrow-stage", this.narrow);
     for (const canvas of [this.canvas, this.front]) {
       canvas.width = Math.round(w * sharp);
       canvas.height = Math.round(h * sharp);
@@ -88,25 +96,17 @@ class Stage {
   arrangeNodes() {
     const {nodes, cuts = []} = this.picture;
     const leaders = this.layout === "star" ? nodes.filter(node => node.leads && node.up !== false) : [];
-    const key = [this.w, this.h, this.layout, nodes.map(node => node.id), leaders.map(node => node.id), cuts.map(cut => cut.a + ">" + cut.b)].join("|");
+    const key = [this.w, this.h, this.layout, nodes.map(node => [node.id, node.database]), leaders.map(node => node.id), cuts.map(cut => cut.a + ">" + cut.b)].join("|");
     if (key === this.arranged || !this.w || !nodes.length) return;
     const first = !this.arranged;
     this.arranged = key;
     const around = nodes.filter(node => !leaders.includes(node));
     const rows = around.length <= 36 ? 1 : [2, 3].find(count => around.length % count !== 1) || 2; // of many nodes, every second or third is nearer to the middle
     const few = nodes.length <= Stage.FEW;
-    const most = Math.min(this.w, this.h) * (few ? this.layout === "star" ? 0.095 : 0.115 : 0.07);
-    // the size of the ring depends on the radius of the nodes, and that on the ring: a few iterations converge
-    let r = most, wide = 0, high = 0, edge = null;
-    for (let i = 0; i < 6; i++) {
-      high = Math.max(20, this.h / 2 - r * (few ? this.options.arcs ? 2.1 : 1.95 : 1.5));
-      wide = Math.max(20, Math.min(this.w / 2 - r * (few ? 1.7 : 1.3), high * 1.7));
-      high = Math.min(high, wide * 1.45);
-      edge = Stage.ellipse(wide, high, Math.max(1, around.length));
-      r = Math.max(6, Math.min(most, edge.apart * rows * (few ? 0.3 : 0.42) * (1 - (rows - 1) * 2.6 * r / Math.min(wide, high))));
-    }
+    let ring = this.ring(around.length, rows, Math.min(this.w, this.h) * (few ? this.layout === "star" ? 0.095 : 0.115 : 0.07));
+    while (few && ring.r > Stage.SMALL && !this.hasRoom(around, ring)) ring = this.ring(around.length, rows, ring.r * 0.96);
+    const {r, wide, high, edge, above, below} = ring, middle = this.middle = {x: this.w / 2, y: (this.h + above - below) / 2};
     this.r = r;
-    const middle = {x: this.w / 2, y: this.h / 2 + (few ? r * 0.1 : 0)};
     const put = (node, x, y) => {
       const place = this.places.get(node.id) || {x: middle.x + x, y: middle.y + y};
       place.toX = middle.x + x;
@@ -125,9 +125,50 @@ class Stage {
       const x = own.reduce((sum, place) => sum + place.toX - middle.x, 0), y = own.reduce((sum, place) => sum + place.toY - middle.y, 0), long = Math.hypot(x, y);
       if (long > 1) put(node, far * x / long, far * y / long); else put(node, far * Math.cos(angle), far * Math.sin(angle));
     });
-    this.separateGroups(nodes, cuts, middle);
+    this.separateGroups(nodes, cuts, middle, ring);
     this.element.style.setProperty("--r", r.toFixed(1) + "px");
     this.element.classList.toggle("many", !few);
+  }
+
+  /** Returns the largest ring of nodes with a radius of at most `most`, and the room that it leaves above and below their centres. */
+  ring(count, rows, most) {
+    const few = this.picture.nodes.length <= Stage.FEW, {arcs} = this.options;
+    let ring = {r: most};
+    // the size of the ring depends on the radius of the nodes, and that on the ring: a few iterations converge
+    for (let i = 0; i < 6; i++) {
+      const {r} = ring, below = few ? r * (arcs ? 1.4 : 1.2) + Stage.em(r) * (this.narrow ? 3 : 1.7) : r * 1.5;
+      const above = !few || this.layout === "star" ? below : r * (arcs ? 2.1 : 1.9);
+      const tall = Math.max(20, (this.h - above - below) / 2), wide = Math.max(20, Math.min(this.w / 2 - r * (few ? 1.7 : 1.3), tall * (few ? 2.1 : 1.7)));
+      const high = Math.min(tall, wide * 1.45), edge = Stage.ellipse(wide, high, Math.max(1, count));
+      ring = {wide, high, edge, above, below, r: Math.max(6, Math.min(most, edge.apart * rows * (few ? 0.3 : 0.42) * (1 - (rows - 1) * 2.6 * r / Math.min(wide, high))))};
+    }
+    return ring;
+  }
+
+  /** Returns the font size of notes. */
+  static em(r) { return Math.max(12, Math.min(40, r * 0.34)); }
+
+  /** Whether usual notes stay clear of the other nodes of a ring, whichever of them leads. */
+  hasRoom(nodes, {r, edge}) {
+    const em = Stage.em(r), star = this.layout === "star", all = nodes.map((node, i) => ({...edge.points[i], database: node.database}));
+    if (star) all.push({x: 0, y: 0, leads: true});
+    const note = (node, [wide, lines]) => this.noteBox(node, wide * em + 4, lines * 1.1 * em + 2, r, node.y < -r);
+    const [row, leader] = this.narrow ? [[7, 3], [6.2, 2]] : [[13, 2], [10, 1]];
+    return all.every(one => all.every(other => other === one
+      || !this.touches(note(one, one.database ? row : [5.5, 1]), {...other, leads: star ? other.leads : !other.database}, r)
+      && (one.database || star && !one.leads || !this.touches(note(one, leader), {...other, leads: false}, r))));
+  }
+
+  /** Returns the box of a note: below its node, but away from the leader for one in the upper half of a star. */
+  noteBox({x, y, database, leads}, w, h, r, upper) {
+    const gap = r * (this.options.arcs && !database ? 1.3 : 1.08);
+    return {x: x - w / 2, y: upper && !leads && this.layout === "star" ? y - gap - h : y + gap, w, h};
+  }
+
+  /** Whether a box touches a node at a point, or its crown. */
+  touches(box, {x, y, leads, database}, r) {
+    const near = (cy, radius) => Math.hypot(Math.max(box.x - x, 0, x - box.x - box.w), Math.max(box.y - cy, 0, cy - box.y - box.h)) < radius;
+    return near(y, r * (database ? 1.25 : 1.05)) || !!leads && near(y - r * (this.options.arcs ? 1.55 : 1.3), r * 0.68);
   }
 
   /** Returns equidistant points on an ellipse, beginning at the top. */
@@ -148,7 +189,7 @@ class Stage {
   }
 
   /** Moves the groups of a partitioned network a little apart. */
-  separateGroups(nodes, cuts, middle) {
+  separateGroups(nodes, cuts, middle, {above, below}) {
     const groups = cuts.length ? Stage.groups(nodes, cuts) : [];
     if (groups.length < 2) return;
     for (const group of groups) {
@@ -156,9 +197,12 @@ class Stage {
       const x = places.reduce((sum, place) => sum + place.toX, 0) / places.length - middle.x;
       const y = places.reduce((sum, place) => sum + place.toY, 0) / places.length - middle.y;
       const far = Math.hypot(x, y) || 1, step = Math.min(far, this.r * 0.45);
+      const within = (move, all, least, most) => Math.max(Math.min(0, least - Math.min(...all)), Math.min(move, Math.max(0, most - Math.max(...all))));
+      const dx = within(x / far * step, places.map(place => place.toX), this.r * 1.3, this.w - this.r * 1.3);
+      const dy = within(y / far * step, places.map(place => place.toY), above, this.h - below);
       for (const place of places) {
-        place.toX = Math.max(this.r * 1.2, Math.min(this.w - this.r * 1.2, place.toX + x / far * step));
-        place.toY = Math.max(this.r * 1.5, Math.min(this.h - this.r * 1.6, place.toY + y / far * step));
+        place.toX += dx;
+        place.toY += dy;
       }
     }
   }
@@ -199,6 +243,31 @@ class Stage {
     });
   }
 
+  /** Keeps the notes on the stage. One that has no room is left to screen readers; those of a database and of leaders go first. */
+  placeNotes() {
+    const {nodes} = this.picture, {r, notes} = this;
+    if (!this.w || nodes.length > Stage.FEW) return;
+    const key = [this.arranged, ...nodes.map(node => this.buttons.get(node.id).look)].join();
+    if (key === this.noted) return;
+    this.noted = key;
+    const rank = node => node.database ? 2 : node.leads ? 1 : 0, taken = [];
+    const all = nodes.map(node => {
+      const {toX: x, toY: y} = this.places.get(node.id), note = this.buttons.get(node.id).lastChild;
+      const box = this.noteBox({...node, x, y}, note.offsetWidth, note.offsetHeight, r, y < this.middle.y - r);
+      box.x = Math.max(1, Math.min(this.w - box.w - 1, box.x));
+      return {...node, x, y, note, box};
+    });
+    notes.clear();
+    for (const {id, x, y, note, box} of all.sort((a, b) => rank(b) - rank(a))) {
+      const fits = box.w > 0 && box.y >= 0 && box.y + box.h <= this.h && !all.some(other => other.id !== id && this.touches(box, other, r)) && !taken.some(other => Stage.apart(box, other) < 0.8);
+      note.classList.toggle("crowded", !fits);
+      note.style.translate = `${(box.x - x).toFixed(1)}px ${(box.y - y).toFixed(1)}px`;
+      if (!fits) continue;
+      taken.push(box);
+      notes.set(id, {...box, x: box.x - x, y: box.y - y});
+    }
+  }
+
   /** Returns the colour of a lead: by its term, or by the leader's index if the algorithm has no terms. */
   static colour(term, place) {
     const count = Stage.COLOURS.length, number = term > 0 ? term - 1 : Math.max(0, place);
@@ -220,6 +289,7 @@ class Stage {
       this.element.append(button);
     });
     this.moved = true;
+    this.noted = "";
   }
 
   // ---- the canvas: links, cuts, messages
@@ -428,8 +498,8 @@ class Stage {
   /** Returns the boxes of a node at a point: the node with its crown, and the note below it. */
   around(id, x, y) {
     const {r} = this, node = this.picture.nodes.find(each => each.id === id) || {}, out = this.options.arcs ? 0.25 : 0, above = node.leads ? 1.8 + out : 1;
-    const lines = (node.note || "").split("\n"), size = Math.max(12, r * 0.34), wide = Math.max(...lines.map(line => line.length)) * size * 0.29;
-    return [{id, x: x - r, y: y - r * above, w: 2 * r, h: r * (above + 1)}, {id, note: true, x: x - wide, y: y + r, w: 2 * wide, h: Math.max(r * 0.7, r * 0.2 + 16) + (node.database ? (lines.length - 1) * size * 1.1 : r * out)}];
+    const note = this.notes.get(id);
+    return [{id, x: x - r, y: y - r * above, w: 2 * r, h: r * (above + 1)}, ...note ? [{...note, id, note: true, x: x + note.x, y: y + note.y}] : []];
   }
 
   drawCutLine() {
@@ -550,9 +620,10 @@ class Stage {
   font: 700 calc(.86 * var(--r)) / 1 system-ui, "Segoe UI", "Helvetica Neue", Arial, sans-serif; -webkit-tap-highlight-color: transparent; }
 .stage .node:disabled { cursor: default; }
 .stage .node b { font-weight: 700; }
-.stage .node span { position: absolute; top: calc(100% + .2 * var(--r)); left: 50%; transform: translateX(-50%); white-space: nowrap; color: var(--ink-on-stage);
+.stage .node span { position: absolute; top: 50%; left: 50%; white-space: nowrap; color: var(--ink-on-stage);
   font: 500 clamp(12px, calc(.34 * var(--r)), 40px) / 1.1 system-ui, "Segoe UI", "Helvetica Neue", Arial, sans-serif; background: var(--paper-on-stage); border-radius: .4em; padding: 0 .25em; }
 .stage .node span:empty { display: none; }
+.stage .node span.crowded { clip-path: inset(50%); }
 .stage.many .node span { position: absolute; width: 1px; height: 1px; overflow: hidden; clip-path: inset(50%); }
 .stage .node:hover { box-shadow: 0 0 0 max(3px, calc(.12 * var(--r))) color-mix(in srgb, var(--c) 35%, transparent); }
 .stage .node:focus-visible { outline: 3px solid var(--ink-on-stage); outline-offset: max(3px, calc(.12 * var(--r))); }
@@ -565,12 +636,12 @@ class Stage {
 .stage .down { border: max(1.5px, calc(.06 * var(--r))) dashed var(--faint); color: var(--faint); background: linear-gradient(45deg, transparent 48.5%, var(--faint) 48.5%, var(--faint) 51.5%, transparent 51.5%), var(--paper-on-stage); }
 .stage .paused { border-style: double; border-width: max(3px, calc(.2 * var(--r))); }
 .stage .paused::after { content: ""; position: absolute; right: -8%; top: -8%; width: calc(.36 * var(--r)); height: calc(.56 * var(--r)); border: solid var(--ink-on-stage); border-width: 0 calc(.12 * var(--r)); }
-.stage.arcs .node span { top: calc(100% + .42 * var(--r)); }
 .stage.arcs .crowned::before { bottom: calc(100% + .32 * var(--r)); }
 .stage .node.database { border-radius: 50% / 20%; border-width: max(2px, calc(.06 * var(--r))); padding-top: calc(.5 * var(--r)); font-size: calc(.6 * var(--r)); }
 .stage .node.stores { border-color: var(--ink-on-stage); background: color-mix(in srgb, var(--faint) 22%, var(--paper-on-stage)); }
 .stage .database::before { content: ""; position: absolute; inset: calc(-.06 * var(--r)) calc(-.06 * var(--r)) auto; height: 38%; border: inherit; border-radius: 50%; }
-.stage .node.database span { top: calc(100% + .14 * var(--r)); white-space: pre; text-align: center; font-variant-numeric: tabular-nums; }
+.stage .node.database span { white-space: pre; text-align: center; font-variant-numeric: tabular-nums; }
+.stage.narrow-stage:not(.many) .node span { width: max-content; max-width: 7em; white-space: pre-line; text-align: center; }
 .stage .stores span { outline: 1px solid var(--faint); }
 @media (forced-colors: active) { .stage .node { forced-color-adjust: none; } }
 `;

@@ -346,7 +346,9 @@ class Story {
     if (v.violation === "one-leader-per-term" && last && last.index === i && term) last.why = this.say.sameTerm(term[1]);
     if (v.finding && v.violation.startsWith("one-leader") || this.seen.has(v.violation)) return;
     this.seen.add(v.violation);
-    this.add(v.finding ? "finding" : "violation", i, v.node ? [v.node] : [], v.finding ? 2 : 6, Explained.own(this.say.rules, v.violation) || this.say.breaks(v.violation), v.finding ? "" : v.violation + ": " + Words.detail(v));
+    const expected = v.detail?.startsWith("must always hold"); // by the scenario, in its syntax
+    const text = Explained.own(this.say.rules, v.violation) || (expected ? this.say.unexpected(ExpectationWords.missed("always " + v.violation)) : this.say.breaks(v.violation));
+    this.add(v.finding ? "finding" : "violation", i, v.node ? [v.node] : [], v.finding ? 2 : 6, text, v.finding || expected ? "" : v.violation + ": " + Words.detail(v));
   }
 
   end() {

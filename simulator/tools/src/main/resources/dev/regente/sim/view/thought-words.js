@@ -115,8 +115,8 @@ const ThoughtWords = {
     "clock-gap": ["My clock stood still: may I still lead?", "Meu relógio ficou parado: ainda posso liderar?"],
     "ignored-heartbeat": ["I cannot write to my disk: I promise nothing", "Não consigo gravar no disco: nada prometo"],
     "ignored-from-suspected": ["I take {from} for dead, and do not listen", "Considero o {from} caído, e não o escuto"],
-    "members": ["Now {voters} vote", "Agora votam {voters}"],
-    "no-member-any-more": ["I have no vote any more: {voters} vote", "Não tenho mais voto: votam {voters}"],
+    "members": ["The voters are now {voters}", "Os votantes agora são {voters}"],
+    "no-member-any-more": ["I have no vote any more", "Não tenho mais voto"],
     "register-silent": ["The database does not answer", "O banco de dados não responde"],
     // notices
     "connection-closed": ["My connection to {peer} is closed", "Minha conexão com o {peer} foi fechada"],

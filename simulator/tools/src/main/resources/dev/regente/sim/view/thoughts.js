@@ -21,6 +21,7 @@ class Thoughts {
     this.courses = new Map(); // by node, in the order of time
     this.heard = new Map(); // by node: its last heartbeats
     this.leaders = new Set();
+    this.voters = new Map(); // by node: the voters that it knows
   }
 
   /** Takes the next event of the trace. `head` is the first line of the trace. */
@@ -38,7 +39,7 @@ class Thoughts {
   /** Returns the most decisive thought of an event: {weight, words, values}; null if it needs none. */
   thoughtOf(e, head) {
     const found = [];
-    for (const why of [e.explained || []].flat()) found.push(this.reason(why, e.node));
+    for (const why of [e.explained || []].flat()) if (!this.repeatsVoters(why, e.node, head)) found.push(this.reason(why, e.node));
     for (const notice of e.notices || []) {
       const [, kind, peer, , reason] = /^(\w+)\[peer=n(\d+)(, reason=([\w-]+))?/.exec(notice) || [];
       const words = peer && Explained.own(ThoughtWords.reasons, reason || kind);
@@ -50,6 +51,14 @@ class Thoughts {
     const says = sent && !this.leaders.has(e.node) && Thoughts.meaning(sent, head);
     if (says) found.push({weight: RunTrace.QUIET.has(sent.type) ? 1 : 2, words: says.words[0], values: {...says.values, from: e.node, to: sent.to}, says: true});
     return found.filter(each => each && each.weight).sort((a, b) => b.weight - a.weight)[0] || null;
+  }
+
+  /** Whether a node explains the voters that it knew already: a new leader confirms them before it changes them. */
+  repeatsVoters(why, id, head) {
+    if (why.key !== "members") return false;
+    const before = this.voters.get(id) || head.voters || head.nodes;
+    this.voters.set(id, Explained.numbers(why.voters));
+    return String(before) === String(this.voters.get(id));
   }
 
   /** Returns the thought for an explanation. What a kernel of one's own explains is shown as it is. */
@@ -120,18 +129,16 @@ class Thoughts {
     for (let k = Film.last(list, time); k >= 0 && beats.length < 4; k--) if (list[k].from === follows) beats.push(list[k].at);
     const since = time - beats[0];
     if (beats.length < 4 || since < 2 * (beats[0] - beats[3]) / 3 + usual) return null;
-    return {id, weight: 1, at: beats[0], text: Thoughts.say(ThoughtWords.reasons.missing, {leader: follows, left: Thoughts.seconds(since)})};
+    return {id, weight: 1, at: beats[0], text: Words.either(ThoughtWords.reasons.missing, {leader: follows, left: Thoughts.seconds(since)})};
   }
 
   static seconds(millis) { return Words.seconds(Math.max(1, Math.round(millis / 100)) * 1e8, 1).replace(" ", "\u00a0"); }
-
-  static say(words, values) { return Words.fill(words[Words.language === "pt" ? 1 : 0], values); }
 
   static text({words, values, why, says, left}, remaining) {
     if (why) return Thoughts.readable(why);
     const plain = {};
     for (const name in values) plain[name] = String(values[name]).replace(/^\[(.*)\]$/, "$1").replace(/\bn(?=\d)/g, "");
-    const text = Thoughts.say(words, left ? {...plain, left: Thoughts.seconds(remaining)} : plain);
+    const text = Words.either(words, left ? {...plain, left: Thoughts.seconds(remaining)} : plain);
     return says ? "“" + text + "”" : text;
   }
 

@@ -73,6 +73,8 @@ const Words = {
     return values.length ? Words.fill(text, values) : text;
   },
   fill(text, values) { return text.replace(/\{(\w+)\}/g, (mark, name) => Explained.own(values, name) === undefined ? mark : String(values[name])); },
+  /** Fills the one of [English, Portuguese] that the reader reads. */
+  either(texts, values) { return Words.fill(texts[Words.language === "pt" ? 1 : 0], values); },
   start() {
     let kept = null;
     try { kept = localStorage.getItem("regente-language"); } catch { /* a file may have no storage */ }
