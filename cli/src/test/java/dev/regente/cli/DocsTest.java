@@ -51,6 +51,17 @@ class DocsTest {
     }
 
     @Test
+    void screenshotsHaveTheLanguageOfTheirPage() throws IOException {
+        for (Path page : Checkout.files(".md")) {
+            assertThat(LINK.matcher(Files.readString(page)).results().map(link -> link.group(1)))
+                    .as(page.toString())
+                    .filteredOn(target -> target.endsWith(".png"))
+                    .allMatch(target ->
+                            target.contains(".pt-BR.") == page.toString().endsWith(".pt-BR.md"));
+        }
+    }
+
+    @Test
     void everyDecisionIsIndexed() throws IOException {
         Path decisions = Checkout.ROOT.resolve("docs/internals/adr");
         String index = Files.readString(decisions.resolve("README.md"));

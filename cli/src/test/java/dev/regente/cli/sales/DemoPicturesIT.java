@@ -67,8 +67,7 @@ class DemoPicturesIT extends PagesFixture {
         browser.click("#picture [data-node='3']");
         browser.awaitText("#latest", "Node 3 lost", "node 2 elected");
         browser.await("document.getElementById('lost').textContent === '0'");
+        browser.await("document.getElementById('slow').hidden && !!document.querySelector('#picture .crowned')");
         browser.picture("cluster");
-        browser.click("#language");
-        browser.picture("cluster.pt-BR");
     }
 }

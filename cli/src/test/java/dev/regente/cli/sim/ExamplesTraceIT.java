@@ -72,7 +72,7 @@ class ExamplesTraceIT {
 
         Browser browser = Browser.newVisitor("en");
         browser.screen(1600, 950);
-        browser.open(html.toUri().toString());
+        browser.open(html.toUri() + "?lang=en"); // files share the stored language
         browser.await("!!window.regente && window.regente.ready");
         browser.ask("regente.view('events')");
         assertThat(browser.number("regente.size")).isEqualTo(events.size());
