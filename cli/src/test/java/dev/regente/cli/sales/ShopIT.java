@@ -172,6 +172,7 @@ class ShopIT extends PagesFixture {
         for (String lost : List.of("Sem conexão", "No connection")) {
             for (int width : List.of(320, 375, 440)) {
                 browser.phone(width, 380);
+                browser.await("document.documentElement.clientWidth === " + width);
                 assertThat(browser.script(
                                 "document.getElementById('link').textContent = arguments[0];"
                                         + "const top = document.querySelector('.top');"
