@@ -250,7 +250,7 @@ final class LeaderLog {
         }
         Optional<String> databaseProblem = view.databaseProblem();
         if (databaseProblem.isEmpty() && databaseReminder.hasWarned()) {
-            info.accept("the database answers again");
+            info.accept("the lease store answers again");
         }
         if (databaseReminder.isDue(databaseProblem.isPresent(), now)) {
             warn.accept(databaseProblem.get());

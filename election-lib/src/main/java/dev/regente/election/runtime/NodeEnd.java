@@ -120,7 +120,7 @@ final class NodeEnd {
             if (node.register != null && !node.register.awaitStop(REGISTER_MILLIS)) {
                 node.abandonRegister();
                 LOG.warn(
-                        "{}: the database did not answer in time, so that others may wait for the end of the lease",
+                        "{}: the lease store did not answer in time, so that others may wait for the end of the lease",
                         logName);
             }
         } catch (InterruptedException e) {

@@ -231,7 +231,7 @@ class LeaderLogTest {
                 "WARN the database has not answered for 3 s");
         databaseProblem = Optional.empty();
         advanceSeconds(2);
-        assertLogged("INFO the database answers again");
+        assertLogged("INFO the lease store answers again");
     }
 
     @Test

@@ -118,7 +118,8 @@ final class ComponentFinder implements SmartLifecycle {
         if (found.isEmpty()) {
             throw new SettingException(
                     "regente.listeners names '" + id + "', and the listener containers have the ids " + known,
-                    "give the listener this id, as in @JmsListener(id = \"" + id + "\", ...)");
+                    "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
+                            + "\", ...)");
         }
         return found;
     }

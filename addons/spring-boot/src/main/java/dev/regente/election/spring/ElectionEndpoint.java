@@ -122,7 +122,7 @@ public final class ElectionEndpoint {
         }
         try {
             HandOffResult result = jobs.mainGroup()
-                    .handOver(() -> election.handOff(target == null ? 0 : target))
+                    .transfer(election, target == null ? 0 : target)
                     .get(HAND_OFF_SECONDS, TimeUnit.SECONDS);
             return result.done()
                     ? Map.of("done", true, "leader", result.target().number())

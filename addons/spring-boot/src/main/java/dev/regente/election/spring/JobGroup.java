@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
@@ -79,6 +80,18 @@ final class JobGroup {
             names = work.names();
         }
         return names;
+    }
+
+    /** Transfers the leadership gracefully. A leader without a port has no successor, and refuses before any work stops. */
+    CompletableFuture<HandOffResult> transfer(Election real, int target) {
+        if (real.isLeader() && real.port() == 0) {
+            return CompletableFuture.completedFuture(new HandOffResult(
+                    false,
+                    null,
+                    "nobody-to-hand-over-to: a transfer needs connections between the instances. Leave regente.open-port on,"
+                            + " and with Kubernetes set regente.key; or shut this instance down"));
+        }
+        return handOver(() -> real.handOff(target));
     }
 
     /**

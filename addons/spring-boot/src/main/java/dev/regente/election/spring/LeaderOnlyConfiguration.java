@@ -75,7 +75,7 @@ public class LeaderOnlyConfiguration {
     @Bean
     LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         return target -> elections.getIfUnique() instanceof Election election
-                ? jobs.mainGroup().handOver(() -> election.handOff(target))
+                ? jobs.mainGroup().transfer(election, target)
                 : CompletableFuture.completedFuture(
                         new HandOffResult(false, null, "this application has no election of the starter"));
     }

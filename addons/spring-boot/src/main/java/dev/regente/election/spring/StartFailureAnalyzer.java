@@ -1,6 +1,7 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.ElectionStartException;
+import java.net.BindException;
 import java.sql.SQLException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -26,16 +27,23 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
             } else if (cause instanceof ElectionStartException start) {
                 return new FailureAnalysis(
                         "The election does not start: " + start.getMessage(),
-                        isOfDatabase(start) ? DATABASE_ACTION : start.isTemporary() ? IN_USE_ACTION : ACTION,
+                        hasCause(start, SQLException.class) ? DATABASE_ACTION : isInUse(start) ? IN_USE_ACTION : ACTION,
                         start);
             }
         }
         return null;
     }
 
-    private static boolean isOfDatabase(ElectionStartException start) {
+    /** Whether the port or the data directory is taken. */
+    private static boolean isInUse(ElectionStartException start) {
+        return start.isTemporary()
+                && (hasCause(start, BindException.class)
+                        || String.valueOf(start.getMessage()).contains(" is in use "));
+    }
+
+    private static boolean hasCause(ElectionStartException start, Class<? extends Exception> type) {
         for (Throwable cause = start; cause != null; cause = cause.getCause()) {
-            if (cause instanceof SQLException) {
+            if (type.isInstance(cause)) {
                 return true;
             }
         }

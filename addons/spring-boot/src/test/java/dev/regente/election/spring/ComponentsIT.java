@@ -227,6 +227,21 @@ class ComponentsIT {
     }
 
     @Test
+    void transferWithoutPortIsRefusedWithItsCause() throws Exception {
+        var context = instances.start(
+                "a",
+                List.of(Instances.Database.class, Instances.ReadyAtOnce.class, Consumer.class),
+                "regente.open-port=false",
+                "regente.lease=2m");
+        expect("start a");
+        HandOffResult result =
+                context.getBean(LeadershipTransfer.class).handOff(0).get();
+        assertThat(result.done()).isFalse();
+        assertThat(result.reason()).contains("regente.open-port", "regente.key");
+        assertThat(events).isEmpty();
+    }
+
+    @Test
     void stopThatHangsRefusesTheTransferAndShowsInHealth() throws Exception {
         hang("stop a");
         var context = startConsumer("a", "1s");

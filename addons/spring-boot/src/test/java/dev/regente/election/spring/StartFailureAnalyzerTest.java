@@ -3,9 +3,15 @@ package dev.regente.election.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import dev.regente.election.Election;
+import dev.regente.election.ElectionBuilder;
+import dev.regente.election.lease.LeaseStore;
+import java.io.IOException;
+import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
@@ -47,6 +53,35 @@ class StartFailureAnalyzerTest {
                 .startsWith("The election does not start: the database of the election cannot be used: Database")
                 .contains("missing");
         assertThat(shown.getAction()).contains("spring.datasource.url");
+    }
+
+    @Test
+    void storeThatRefusesIsNotBlamedOnAnEarlierTest() {
+        LeaseStore refusing = cluster -> {
+            throw new IOException("403 Forbidden");
+        };
+        FailureAnalysis shown = analyzeStart(Election.builder("orders").register(refusing));
+        assertThat(shown.getDescription()).endsWith("403 Forbidden");
+        assertThat(shown.getAction()).doesNotContain("test");
+    }
+
+    @Test
+    void portOrDirectoryInUseMayBeThatOfAnEarlierTest(@TempDir Path data) throws Exception {
+        try (Election earlier = alone(0).data(data).build().start()) {
+            assertThat(analyzeStart(alone(earlier.port()).volatileData()).getAction())
+                    .contains("@DirtiesContext");
+            assertThat(analyzeStart(alone(0).data(data)).getAction()).contains("@DirtiesContext");
+        }
+    }
+
+    private static ElectionBuilder alone(int port) {
+        return Election.builder("orders").node(1).peers("1=127.0.0.1:" + port);
+    }
+
+    private static FailureAnalysis analyzeStart(ElectionBuilder builder) {
+        try (Election election = builder.build()) {
+            return new StartFailureAnalyzer().analyze(catchThrowable(election::start));
+        }
     }
 
     @Test
