@@ -162,7 +162,12 @@ public final class Membership {
                 self.settings(),
                 self.secret());
         List<Candidate> present = new ArrayList<>();
-        session.batch(() -> present.addAll(renewAndList()));
+        session.batch(() -> {
+            List<Candidate> listed = renewAndList();
+            // the entry may have been deleted between two calls, which is no reason to give up the number and the lead
+            boolean isGone = obstacle == null && listed.stream().noneMatch(other -> other.number() == self.number());
+            present.addAll(isGone ? renewAndList() : listed);
+        });
         if (obstacle != null) {
             return Map.of();
         }
