@@ -80,15 +80,15 @@ public abstract class ElectionContract {
     /** Without connections between the candidates the database alone decides. */
     @Test
     void isolatedCandidatesHaveOneLeader() throws Exception {
-        Election first = start(builder().lease(Duration.ofMillis(600)));
+        Election first = start(builder().lease(Duration.ofSeconds(2)));
         Await.await(first, Election::isLeader);
-        Election second = start(builder().lease(Duration.ofMillis(600)));
+        Election second = start(builder().lease(Duration.ofSeconds(2)));
         Await.awaitExplanation(second, "n1=connected");
         first.control().isolate(true);
         second.control().isolate(true);
         Await.awaitExplanation(second, "only the database shows a failed leader");
         long token = first.lead().orElseThrow().token();
-        Thread.sleep(2_000);
+        Thread.sleep(6_000);
         assertThat(first.lead().orElseThrow().token()).isEqualTo(token);
         assertThat(second.isLeader()).isFalse();
 
@@ -117,11 +117,11 @@ public abstract class ElectionContract {
     /** A change is made, and the connection breaks before its answer: the next read shows that it was made. */
     @Test
     void lostAnswersEndNoLead() throws Exception {
-        Election only = start(builder().lease(Duration.ofMillis(1_500)));
+        Election only = start(builder());
         Await.await(only, Election::isLeader);
         long token = only.lead().orElseThrow().token();
         database.begin(TestDatabase.Trouble.ANSWERS_LOST);
-        Thread.sleep(4_000);
+        Thread.sleep(8_000);
         assertThat(only.lead().orElseThrow().token()).isEqualTo(token);
         database.end();
     }
@@ -258,11 +258,10 @@ public abstract class ElectionContract {
     /** A killed process leaves its row, which the others remove. */
     @Test
     void rowsOfKilledCandidatesGo() throws Exception {
-        JdbcRegister quick = JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
         for (int i = 0; i < 3; i++) {
             builder().build().config().join(77 + i);
         }
-        Election living = start(builder().register(quick));
+        Election living = start(builder().register(quick()));
         assertThat(living.config().self()).hasToString("n4");
         Await.await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
         // the tables are emptied by mistake, or restored from an old backup: the candidate comes back
@@ -272,8 +271,9 @@ public abstract class ElectionContract {
 
     @Test
     void placeOfAnotherCandidateIsLeft() throws Exception {
-        JdbcRegister quick = JdbcRegister.of(database.source()).withInterval(Duration.ofMillis(50));
-        Election election = start(builder().register(quick));
+        // the other candidate gives no sign of life, and counts as dead after six intervals
+        Election election =
+                start(builder().register(JdbcRegister.of(database.source()).withInterval(Duration.ofSeconds(1))));
         database.execute("UPDATE regente_candidates SET candidate_identity = 5");
         Await.await(election, it -> it.config().self().number() == 2);
         Await.await(election, Election::isLeader);
