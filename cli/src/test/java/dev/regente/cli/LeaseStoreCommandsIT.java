@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(600)
 class LeaseStoreCommandsIT {
     private static final String PRINTS = "echo \"runs on $REGENTE_NODE with $REGENTE_TOKEN\"; ";
+    /** No pause of the machine outlasts it, so each process gets one token. */
+    private static final String LONG_LEASE = "--lease=120s";
 
     @TempDir
     Path directory;
@@ -92,7 +94,8 @@ class LeaseStoreCommandsIT {
 
     @Test
     void passwordComesFromAFileOrTheEnvironment() throws Exception {
-        try (MariaDb database = MariaDb.start(directory.resolve("database"))) {
+        // a process that exits waits only two seconds for the database, which must not wait for a busy disk
+        try (MariaDb database = MariaDb.start(directory.resolve("database"), "--innodb-flush-log-at-trx-commit=0")) {
             try (Connection root = DriverManager.getConnection(database.url("test"));
                     Statement statement = root.createStatement()) {
                 statement.execute("GRANT ALL ON test.* TO worker@localhost IDENTIFIED BY 's3cret'");
@@ -109,6 +112,7 @@ class LeaseStoreCommandsIT {
                     "run",
                     url,
                     "--database-password=" + file,
+                    LONG_LEASE,
                     "--bind=127.0.0.1:0",
                     "--",
                     "sh",
@@ -116,7 +120,8 @@ class LeaseStoreCommandsIT {
                     PRINTS + "exit 7");
             assertThat(byFile.waitFor()).as(output(byFile)).isEqualTo(7);
             environment.put("REGENTE_DATABASE_PASSWORD", "s3cret");
-            Process byVariable = start("run", url, "--bind=127.0.0.1:0", "--", "sh", "-c", PRINTS + "exit 7");
+            Process byVariable =
+                    start("run", url, LONG_LEASE, "--bind=127.0.0.1:0", "--", "sh", "-c", PRINTS + "exit 7");
             assertThat(byVariable.waitFor()).as(output(byVariable)).isEqualTo(7);
             assertThat(output(byFile) + output(byVariable))
                     .containsSubsequence("runs on 1 with 1", "runs on 1 with 2")

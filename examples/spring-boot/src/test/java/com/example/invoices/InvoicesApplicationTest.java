@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.regente.election.Election;
+import dev.regente.election.FreePorts;
 import dev.regente.election.Leadership;
 import dev.regente.election.spring.LeadershipEvent;
 import java.net.URI;
@@ -24,7 +25,6 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
-import org.springframework.test.util.TestSocketUtils;
 
 /** Two instances in one JVM: one writes invoices, and the other takes over after a hand-off. */
 class InvoicesApplicationTest {
@@ -36,9 +36,9 @@ class InvoicesApplicationTest {
     private ConfigurableApplicationContext second;
 
     @BeforeEach
+    @SuppressWarnings("deprecation") // the new FreePorts would bring the whole simulator
     void start() throws Exception {
-        String peers = "1=127.0.0.1:" + TestSocketUtils.findAvailableTcpPort() + ",2=127.0.0.1:"
-                + TestSocketUtils.findAvailableTcpPort();
+        String peers = FreePorts.peers(2);
         first = start(1, peers);
         second = start(2, peers);
     }
@@ -57,10 +57,14 @@ class InvoicesApplicationTest {
                 .run(
                         "--regente.node=" + node,
                         "--regente.peers=" + peers,
+                        // so that a pause of a busy machine does not change the leader
+                        "--regente.lease=2m",
+                        "--regente.timeout=20s",
                         "--regente.data=" + directory.resolve("n" + node),
                         "--regente.slots=" + directory.resolve("slots"),
                         "--invoices.file=" + directory.resolve("invoices.txt"),
                         "--invoices.cron=* * * * * *",
+                        "--server.address=127.0.0.1",
                         "--server.port=0",
                         "--spring.jmx.enabled=false");
     }
@@ -73,7 +77,10 @@ class InvoicesApplicationTest {
         assertThat(next(LeadershipEvent.Elected.class).lead().token()).isEqualTo(leadership.term());
         awaitInvoice(leadership.term());
         assertThat(get(follower, "health/readiness")).contains("\"UP\"").contains("\"leader\"");
-        assertThat(get(leader, "election")).contains("\"Invoices.write\"", "\"lastSlot\"", "\"nextSlot\"");
+        // the endpoint leaves the last slot out while its store is slow
+        await().atMost(Duration.ofMinutes(5))
+                .until(() -> get(leader, "election").contains("\"lastSlot\""));
+        assertThat(get(leader, "election")).contains("\"Invoices.write\"", "\"nextSlot\"");
 
         // of two voters, none can lead alone: the lead is handed off while both run, once the other application is
         // ready

@@ -126,11 +126,10 @@ class FaultRunIT {
                         lastTokens().entrySet().stream().allMatch(now -> now.getValue() > before.get(now.getKey())));
             }
             case DELETE_STATE -> {
-                Map<String, Long> before = lastTokens();
                 delete(".regente.state");
                 // only one object may be lost at a time
                 for (String kind : FaultRunNode.KINDS) {
-                    while (highestStoredToken(kind) < before.get(kind)) {
+                    while (highestStoredToken(kind) < lastTokens().get(kind)) {
                         Thread.sleep(1_000);
                     }
                 }

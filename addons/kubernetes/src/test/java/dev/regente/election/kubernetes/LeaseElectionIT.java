@@ -77,7 +77,8 @@ class LeaseElectionIT {
         assertThat(server().kubectl("get", "lease", cluster)).containsPattern(cluster + " +\\S+_n1 ");
         Election second = start(quiet);
         awaitExplanation(second, "n1=connected");
-        assertThat(Health.whyNotLive(second)).isEmpty();
+        // a node whose event loop is a second late is not live at that moment
+        await(() -> Health.whyNotLive(second).isEmpty());
 
         await(() -> first.handOff(2).get().done());
         assertThat(leads.take().token()).isEqualTo(2);
@@ -91,7 +92,7 @@ class LeaseElectionIT {
 
     @Test
     void candidatesWithoutAKeyOpenNoPort() throws Exception {
-        start(builder().safety(Safety.TOKENS));
+        start(builder().safety(Safety.TOKENS).lease(LONG));
         leads.take();
         assertThat(store().open(cluster).candidates()).singleElement().satisfies(candidate -> {
             assertThat(candidate.heartbeats()).isPositive();
@@ -170,7 +171,7 @@ class LeaseElectionIT {
                 metadata: { name: %s }
                 spec: { holderIdentity: old-pod_1234, leaseDurationSeconds: 1, renewTime: "2020-01-01T00:00:00.000000Z" }
                 """.formatted(cluster), "create", "-f", "-");
-        Election election = start(builder().safety(Safety.TOKENS));
+        Election election = start(builder().safety(Safety.TOKENS).lease(LONG));
         awaitExplanation(election, "held by 'old-pod_1234', which is another kind of elector");
         assertThat(server().kubectl("get", "lease", cluster)).contains("old-pod_1234");
         assertThat(leads).isEmpty();

@@ -22,15 +22,16 @@ class ManifestsIT {
     private static final String NAMESPACE = TestCluster.newName();
     private static final Pattern IN_PAGE = Pattern.compile("(?s)```ya?ml\n((?:#[^\n]*\n)*apiVersion:.*?)```");
 
+    /** In one step: Pod Security reads a cache, which would show labels that are added later only after a while. */
     @BeforeAll
     static void createNamespace() throws Exception {
-        server().kubectl("create", "namespace", NAMESPACE);
-        server().kubectl(
-                        "label",
-                        "namespace",
-                        NAMESPACE,
-                        "pod-security.kubernetes.io/enforce=restricted",
-                        "pod-security.kubernetes.io/warn=restricted");
+        server().kubectlWithInput("""
+                apiVersion: v1
+                kind: Namespace
+                metadata:
+                  name: %s
+                  labels: { pod-security.kubernetes.io/enforce: restricted, pod-security.kubernetes.io/warn: restricted }
+                """.formatted(NAMESPACE), "create", "-f", "-");
     }
 
     private static List<String> manifests() throws IOException {

@@ -246,12 +246,15 @@ class ComponentsIT {
         hang("stop a");
         var context = startConsumer("a", "1s");
         await(context.getBean(Consumer.class)::isRunning);
-        HandOffResult result =
-                context.getBean(LeadershipTransfer.class).handOff(0).get();
-        assertThat(result.done()).isFalse();
-        assertThat(result.reason()).contains("still runs", "Consumer");
-        await(() -> events.contains("stop a")
-                && context.getBean(LeaderOnlyComponents.class).whyStuck().isPresent());
+        // on a busy machine a transfer may give up before the stop has begun
+        await(() -> {
+            HandOffResult result =
+                    context.getBean(LeadershipTransfer.class).handOff(0).get();
+            assertThat(result.done()).isFalse();
+            assertThat(result.reason()).contains("still runs", "Consumer");
+            return events.contains("stop a");
+        });
+        await(() -> context.getBean(LeaderOnlyComponents.class).whyStuck().isPresent());
         assertThat(health(context, "electionLive")).isEqualTo(Status.DOWN);
         assertThat(health(context, "electionJobs")).isEqualTo(Status.DOWN);
         events.clear();

@@ -8,6 +8,7 @@ import dev.regente.election.JdbcRegister;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import javax.sql.DataSource;
@@ -77,22 +78,16 @@ class DatabaseElectionIT {
         public void count() {}
     }
 
+    /** No pause of the machine outlasts this lease. */
     private static AnnotationConfigApplicationContext start(String application, String instance) {
-        return start(Application.class, application, instance);
+        return start(Application.class, application, "instance", instance, "regente.lease", "2m");
     }
 
-    private static AnnotationConfigApplicationContext start(Class<?> beans, String application, String instance) {
-        AnnotationConfigApplicationContext context = TestContext.start(
-                null,
-                beans,
-                "regente.database",
-                "true",
-                "spring.application.name",
-                application,
-                "regente.bind",
-                "127.0.0.1:0",
-                "instance",
-                instance);
+    private static AnnotationConfigApplicationContext start(Class<?> beans, String application, String... properties) {
+        List<String> all = new ArrayList<>(List.of(
+                "regente.database", "true", "spring.application.name", application, "regente.bind", "127.0.0.1:0"));
+        all.addAll(List.of(properties));
+        AnnotationConfigApplicationContext context = TestContext.start(null, beans, all.toArray(String[]::new));
         AvailabilityChangeEvent.publish(context, ReadinessState.ACCEPTING_TRAFFIC);
         return context;
     }
@@ -106,7 +101,6 @@ class DatabaseElectionIT {
             }
             second.getBean(Reports.class).write();
             assertThat(DONE).containsExactly("first", "second");
-            assertThat(second.getBean(Election.class).config().lease()).isEqualTo(Duration.ofSeconds(3));
         }
     }
 
@@ -129,7 +123,8 @@ class DatabaseElectionIT {
 
     @Test
     void electionMayHaveConnectionOfItsOwn() throws Exception {
-        try (var only = start(OwnConnection.class, "orders", "only")) {
+        try (var only = start(OwnConnection.class, "orders")) {
+            assertThat(only.getBean(Election.class).config().lease()).isEqualTo(Duration.ofSeconds(3));
             assertThat(only.getBean(Election.class)
                             .awaitLeader(Duration.ofMinutes(5))
                             .self())

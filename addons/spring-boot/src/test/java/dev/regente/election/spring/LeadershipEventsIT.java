@@ -2,7 +2,6 @@ package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.FreePorts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -17,7 +16,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.event.EventListener;
 
 /** {@code Elected} and {@code Revoked} come in pairs, whatever a listener does to its context. */
-@SuppressWarnings("deprecation") // the new FreePorts would bring the whole simulator
 class LeadershipEventsIT {
     @ImportAutoConfiguration({ApplicationAvailabilityAutoConfiguration.class, ElectionAutoConfiguration.class})
     static class Application {
@@ -52,7 +50,7 @@ class LeadershipEventsIT {
         ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
                 .web(WebApplicationType.NONE)
                 .registerShutdownHook(false)
-                .properties("regente.peers=" + FreePorts.peers(1), "spring.main.banner-mode=off")
+                .properties("regente.peers=1=127.0.0.1:0", "spring.main.banner-mode=off")
                 .run();
         Application application = context.getBean(Application.class);
         application.inFirstEvent.complete(() -> action.accept(context));
