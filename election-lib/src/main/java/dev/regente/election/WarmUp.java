@@ -69,7 +69,7 @@ final class WarmUp {
         List<Election> nodes = new ArrayList<>();
         BlockingQueue<Integer> elected = new LinkedBlockingQueue<>();
         try {
-            String peers = LoopbackPorts.peers(NODES);
+            String peers = LoopbackPorts.ephemeralPeers(NODES);
             for (int i = 0; i < NODES && isWanted.getAsBoolean(); i++) {
                 int index = i;
                 nodes.add(Election.builder(MeshConfig.WARM_UP)

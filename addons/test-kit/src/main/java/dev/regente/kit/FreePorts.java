@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Finds ports for nodes that all run on one machine, in a test or a demonstration. Nobody listens on them, and the
- * system uses them for no outgoing connection. They are not reserved: start the nodes at once. Thread-safe.
+ * system uses them for no outgoing connection. Tests that run in parallel, also in other processes of the same user, do not
+ * get any of the last 200 ports that this process has found. Other programs may take them: start the nodes at once. Thread-safe.
  */
 public final class FreePorts {
     private FreePorts() {}

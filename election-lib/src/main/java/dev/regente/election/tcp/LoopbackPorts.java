@@ -4,20 +4,38 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds free ports for nodes that all run on one machine, in a test or a demonstration. The ports are below the ephemeral ranges:
- * otherwise an outgoing connection could get the port of a node that is down, and the node could not restart. They are not
- * reserved: start the nodes at once. Thread-safe.
+ * otherwise an outgoing connection could get the port of a node that is down, and the node could not restart. Processes of one user avoid
+ * each other's ports, through locks on the bytes of an empty temporary file. Other programs do not: start the nodes at once. Thread-safe.
  */
 public final class LoopbackPorts {
     private static final int LOWEST = 20_000;
     private static final int HIGHEST = 32_000;
+    private static final int MOST_RESERVED = 200;
+
+    /** The locks of the ports that this process found last, oldest first. They end with the process. */
+    private static final Deque<FileLock> RESERVED = new ArrayDeque<>();
+
+    private static @Nullable FileChannel locks;
 
     private LoopbackPorts() {}
 
@@ -26,12 +44,12 @@ public final class LoopbackPorts {
      *
      * @throws IOException if there are not enough free ports
      */
-    public static List<Integer> find(int count) throws IOException {
+    public static synchronized List<Integer> find(int count) throws IOException {
         List<Integer> found = new ArrayList<>();
         int start = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
         for (int i = 0; i < HIGHEST - LOWEST && found.size() < count; i++) {
             int port = LOWEST + (start - LOWEST + i) % (HIGHEST - LOWEST);
-            if (isFree(port)) {
+            if (reserve(port) && isFree(port)) {
                 found.add(port);
             }
         }
@@ -47,10 +65,49 @@ public final class LoopbackPorts {
      * @throws IOException if there are not enough free ports
      */
     public static String peers(int count) throws IOException {
-        List<Integer> ports = find(count);
-        return IntStream.rangeClosed(1, count)
+        return peers(find(count));
+    }
+
+    /** Returns peers on ports that the system chooses, for nodes that do not restart. No program expects to get such a port. */
+    public static String ephemeralPeers(int count) throws IOException {
+        Set<Integer> ports = new HashSet<>();
+        while (ports.size() < count) {
+            try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+                ports.add(socket.getLocalPort());
+            }
+        }
+        return peers(List.copyOf(ports));
+    }
+
+    private static String peers(List<Integer> ports) {
+        return IntStream.rangeClosed(1, ports.size())
                 .mapToObj(id -> id + "=127.0.0.1:" + ports.get(id - 1))
                 .collect(Collectors.joining(","));
+    }
+
+    /** Returns false if this process or another one has reserved the port. */
+    private static boolean reserve(int port) {
+        try {
+            if (locks == null || !locks.isOpen()) {
+                Path file = Path.of(
+                        System.getProperty("java.io.tmpdir"), "regente-ports-" + System.getProperty("user.name"));
+                locks = FileChannel.open(
+                        file, StandardOpenOption.CREATE, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS);
+            }
+            FileLock lock = locks.tryLock(port, 1, false);
+            if (lock == null) {
+                return false;
+            }
+            RESERVED.add(lock);
+            if (RESERVED.size() > MOST_RESERVED) {
+                RESERVED.remove().release();
+            }
+            return true;
+        } catch (OverlappingFileLockException e) {
+            return false;
+        } catch (IOException | InvalidPathException e) {
+            return true; // without the file, a free port is still very likely to stay free
+        }
     }
 
     private static boolean isFree(int port) {
