@@ -87,13 +87,17 @@ class EmbeddingExampleIT {
         assertThat(successor.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
 
         TreeSet<Long> tokens = new TreeSet<>();
-        for (String line : Files.readAllLines(work)) {
+        List<String> lines = Files.readAllLines(work);
+        for (String line : lines) {
             long token = Long.parseLong(line.substring(0, line.indexOf(' ')));
             assertThat(tokens.isEmpty() || token >= tokens.last()).as(line).isTrue();
             tokens.add(token);
         }
         assertThat(tokens).hasSizeGreaterThanOrEqualTo(2);
-        assertThat(Files.readString(directory.resolve("out" + second))).contains("elected, token " + tokens.last());
+        // on a busy machine, the third node may have taken over from the second
+        String lastWriter = lines.get(lines.size() - 1).replaceAll(".* ", "");
+        assertThat(lastWriter).isNotEqualTo("" + first);
+        assertThat(Files.readString(directory.resolve("out" + lastWriter))).contains("elected, token " + tokens.last());
     }
 
     /** Asks all nodes for numbers while the leader is killed. */

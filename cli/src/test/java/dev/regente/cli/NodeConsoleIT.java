@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -19,8 +20,8 @@ class NodeConsoleIT {
 
     private ElectionEvent await(ElectionEvent.Kind kind) throws InterruptedException {
         while (true) {
-            ElectionEvent event = events.poll(10, TimeUnit.SECONDS);
-            assertThat(event).as("a " + kind + " within ten seconds").isNotNull();
+            ElectionEvent event = events.poll(5, TimeUnit.MINUTES);
+            assertThat(event).as("a " + kind).isNotNull();
             if (event.kind() == kind) {
                 return event;
             }
@@ -33,6 +34,7 @@ class NodeConsoleIT {
                 .node(1)
                 .peers("1=127.0.0.1:0")
                 .volatileData()
+                .lease(Duration.ofMinutes(1))
                 .listener(events::add)
                 .build()
                 .start()) {

@@ -15,11 +15,11 @@ import java.nio.file.WatchService;
  * Two of three new nodes elect a leader. The third gets its vote only when it has heard from both, so a test that kills the first leader
  * before that leaves no majority.
  */
-final class Votes {
+public final class Votes {
     private Votes() {}
 
     /** Waits until nodes 1 to 3 may vote, whose data directories are {@code prefix} and their number. */
-    static void awaitThree(Path parent, String prefix) throws IOException, InterruptedException {
+    public static void awaitThree(Path parent, String prefix) throws IOException, InterruptedException {
         for (int id = 1; id <= 3; id++) {
             Path data = Files.createDirectories(parent.resolve(prefix + id));
             try (WatchService changes = data.getFileSystem().newWatchService()) {

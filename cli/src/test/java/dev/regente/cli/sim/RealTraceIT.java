@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.cli.Votes;
 import dev.regente.election.Election;
 import dev.regente.election.observe.TraceLog;
 import dev.regente.kit.FreePorts;
@@ -17,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -82,8 +84,10 @@ class RealTraceIT {
         for (int id = 1; id <= 3; id++) {
             start(id);
         }
-        await("a leader", () -> leader() != 0);
-        int first = leader();
+        Votes.awaitThree(folder, "data-");
+        AtomicInteger agreed = new AtomicInteger();
+        await("a leader", () -> agreed.updateAndGet(none -> leader()) != 0);
+        int first = agreed.get();
         stop(first);
         await("another leader", () -> leader() != 0 && leader() != first);
         start(first);
