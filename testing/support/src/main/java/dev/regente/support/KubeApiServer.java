@@ -5,10 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Proxy;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,13 +38,18 @@ public final class KubeApiServer implements AutoCloseable {
 
     private final Path directory;
     private final String adminToken = UUID.randomUUID().toString();
-    private final List<Integer> ports = freePorts();
+    private final List<Socket> reservations = List.of(reservePort(), reservePort(), reservePort());
+    private final List<Integer> ports =
+            reservations.stream().map(Socket::getLocalPort).toList();
     private final List<Process> processes = new CopyOnWriteArrayList<>();
     private final Thread stopAtExit = new Thread(() -> processes.forEach(Process::destroyForcibly), "kubernetes-stop");
     private Process server;
 
     private KubeApiServer(Path directory) throws IOException {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
+        if (!System.getProperty("os.name").equals("Linux")) {
+            releasePorts();
+        }
     }
 
     /**
@@ -68,12 +75,24 @@ public final class KubeApiServer implements AutoCloseable {
         return started;
     }
 
-    private static List<Integer> freePorts() throws IOException {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        try (ServerSocket one = new ServerSocket(0, 1, loopback);
-                ServerSocket two = new ServerSocket(0, 1, loopback);
-                ServerSocket three = new ServerSocket(0, 1, loopback)) {
-            return List.of(one.getLocalPort(), two.getLocalPort(), three.getLocalPort());
+    /**
+     * A server needs seconds until it listens, also after a restart. Linux does not give the port of this socket to others meanwhile, and
+     * lets the server bind it, because the socket does not listen.
+     */
+    private static Socket reservePort() throws IOException {
+        Socket socket = new Socket();
+        socket.setReuseAddress(true);
+        socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+        return socket;
+    }
+
+    private void releasePorts() {
+        try {
+            for (Socket reservation : reservations) {
+                reservation.close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
@@ -221,6 +240,7 @@ public final class KubeApiServer implements AutoCloseable {
     @Override
     public void close() {
         processes.forEach(process -> process.destroyForcibly().onExit().join());
+        releasePorts();
         Runtime.getRuntime().removeShutdownHook(stopAtExit);
     }
 }
