@@ -79,6 +79,8 @@ public final class ScheduledJob {
 
     /** How often the store had a larger token than the present lead. */
     private int refusals;
+    /** The larger token to which the refusals belong. */
+    private long refusedBy;
 
     /** A time without slots. Only a newer leader could change the last slot meanwhile, so the store need not be read. */
     private record Pause(long token, Instant from, @Nullable Instant next) {
@@ -416,7 +418,8 @@ public final class ScheduledJob {
      * all nodes have lost their data directories, or have none.
      */
     private void refuse(Slot last, LeaderElection election, Lead lead) {
-        refusals++;
+        refusals = last.token() == refusedBy ? refusals + 1 : 1;
+        refusedBy = last.token();
         if (refusals != MOST_REFUSALS) {
             return;
         }

@@ -266,6 +266,21 @@ class ScheduledJobTest {
         assertThat(nodes.ran).containsExactly("n1 10", "n2 20");
     }
 
+    /** While a job leaves its group, the leader of another election still writes to its row. */
+    @Test
+    void smallerTokenIsHandledAgainIfTheRowHasOvertakenTheNewOne() {
+        nodes.lead(1, 5);
+        nodes.at(10).poll(1);
+        nodes.lead(2, 1);
+        nodes.poll(2, 2, 2);
+        nodes.lead(1, 9);
+        nodes.at(20).poll(1);
+        nodes.lead(2, 6);
+        nodes.poll(2, 2, 2);
+        assertThat(nodes.jobs.get(2).whyNotRunning())
+                .hasValueSatisfying(why -> assertThat(why).contains("token 9", "smaller 6"));
+    }
+
     @Test
     void renamedJobGoesOnAfterLastSlotOfOldName() {
         nodes.lead(1, 1);
