@@ -29,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * STARTING, RUNNING, RECOVERING --stop--> STOPPING --> STOPPED
  * }</pre>
  *
- * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application.
+ * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application. Queries take it
+ * too, because the threads of a generation call the application before its transition is complete.
  */
 final class Node {
     private static final Logger LOG = LoggerFactory.getLogger(Node.class);
@@ -86,13 +87,13 @@ final class Node {
     }
 
     /** Returns the configuration, with the number that a lease store has given to this node. */
-    ElectionConfig config() {
+    synchronized ElectionConfig config() {
         Generation last = generation;
         return last == null ? configured : last.config;
     }
 
     /** Returns the generation that was started last, which may have ended. */
-    Generation started() {
+    synchronized Generation started() {
         Generation last = generation;
         if (last == null) {
             throw new IllegalStateException("the " + noun() + " was not started");
@@ -100,7 +101,7 @@ final class Node {
         return last;
     }
 
-    boolean isRunning() {
+    synchronized boolean isRunning() {
         return state == State.RUNNING && generation.loop.isRunning();
     }
 
@@ -305,7 +306,7 @@ final class Node {
     }
 
     /** Metrics, traces and attachments are called on the event loop, which cannot wait for itself. */
-    private boolean isOnLoop() {
+    private synchronized boolean isOnLoop() {
         Generation last = generation;
         return last != null && last.loop.inLoop();
     }

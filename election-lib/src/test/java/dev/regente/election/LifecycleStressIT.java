@@ -192,6 +192,30 @@ class LifecycleStressIT {
         }
     }
 
+    /** The event loop calls the application while the thread that has started it may still be in {@code start()}. */
+    @Test
+    void firstCallOfApplicationSeesStartedNode() throws Exception {
+        for (int round = 0; round < 100; round++) {
+            CompletableFuture<Election> self = new CompletableFuture<>();
+            CompletableFuture<Integer> port = new CompletableFuture<>();
+            ElectionMetrics first = new ElectionMetrics() {
+                @Override
+                public void electionBegan(String cause) {
+                    port.completeAsync(self.join()::port, Runnable::run);
+                }
+            };
+            try (Election election = SingleNode.builder("stress")
+                    .volatileData()
+                    .withoutWarmUp()
+                    .metrics(first)
+                    .build()) {
+                self.complete(election);
+                election.start();
+                assertThat(port.get()).isEqualTo(election.port());
+            }
+        }
+    }
+
     /** The timeout of the test ends a wait that hangs. */
     private static void await(BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {

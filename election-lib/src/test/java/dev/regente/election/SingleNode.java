@@ -1,0 +1,21 @@
+package dev.regente.election;
+
+import java.time.Duration;
+
+/** A cluster of one node, for tests. It leads at once, and no pause of a busy machine ends its lease. */
+public final class SingleNode {
+    /** The lease and the timeout of the node. */
+    public static final Duration LEASE = Duration.ofMinutes(5);
+
+    private SingleNode() {}
+
+    /** Returns the builder of node 1, on any free port. */
+    public static ElectionBuilder builder(String cluster) {
+
+        return Election.builder(cluster)
+                .node(1)
+                .peers("1=127.0.0.1:0")
+                .timeout(LEASE)
+                .lease(LEASE);
+    }
+}
