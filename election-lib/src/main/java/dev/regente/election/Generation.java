@@ -135,7 +135,7 @@ final class Generation implements NodeLoop.Owner {
     }
 
     private EligibilityWatch watch(String logName, EligibilityWatch.Check check) {
-        return new EligibilityWatch(logName, check, loop.timers(), checkThreads, loop::run);
+        return new EligibilityWatch(logName, check, loop.timers(), checkThreads.forCheck(), loop::run);
     }
 
     /** Releases what {@link #open} has acquired, if the generation does not start. */

@@ -10,12 +10,14 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Runs the eligibility checks of a node, each on a thread of its own, so that one that hangs delays no other. There are at most
  * 32 threads; further checks wait.
  */
-public final class CheckThreads implements Executor {
+public final class CheckThreads {
     private static final int MAX_THREADS = 32;
     private static final long IDLE_SECONDS = 10;
 
-    private final AtomicInteger running = new AtomicInteger();
     private final ThreadPoolExecutor threads;
+
+    /** The checks with a call that has not returned. Guarded by the monitor. */
+    private int running;
 
     /** Creates the threads, with this name, when they are needed. */
     public CheckThreads(String name) {
@@ -29,17 +31,25 @@ public final class CheckThreads implements Executor {
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }
 
-    @Override
-    public void execute(Runnable check) {
-        // a fixed core size would start a new thread for each check, even while others are idle
-        threads.setCorePoolSize(Math.min(MAX_THREADS, running.incrementAndGet()));
-        threads.execute(() -> {
-            try {
-                check.run();
-            } finally {
-                running.decrementAndGet();
+    /** Returns the executor for the calls of one check. They need one thread, even if a call is due before the last one has returned. */
+    public Executor forCheck() {
+        AtomicInteger calls = new AtomicInteger();
+        return call -> {
+            synchronized (this) {
+                running += calls.getAndIncrement() == 0 ? 1 : 0;
+                // a fixed core size would start a new thread for each call, even while others are idle
+                threads.setCorePoolSize(Math.min(MAX_THREADS, running));
             }
-        });
+            threads.execute(() -> {
+                try {
+                    call.run();
+                } finally {
+                    synchronized (this) {
+                        running -= calls.decrementAndGet() == 0 ? 1 : 0;
+                    }
+                }
+            });
+        };
     }
 
     /** Starts no more checks. Running checks are not interrupted: that would close their files and connections. */
