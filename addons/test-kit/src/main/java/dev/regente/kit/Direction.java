@@ -105,6 +105,16 @@ public final class Direction {
         }
     }
 
+    /** Whether an open connection has lost bytes this way. */
+    boolean hasLost() {
+        lock.lock();
+        try {
+            return pipes.stream().anyMatch(Pipe::hasLost);
+        } finally {
+            lock.unlock();
+        }
+    }
+
     private Direction change(Runnable what) {
         lock.lock();
         try {
@@ -186,10 +196,12 @@ public final class Direction {
      */
     record Verdict(Fate fate, int bytes, long pauseNanos) {}
 
-    Verdict decide(int offered) {
+    Verdict decide(Pipe pipe, int offered) {
         lock.lock();
         try {
             if (blackHole) {
+                // under the lock, so that the next heal resets the connection
+                pipe.markLost();
                 return new Verdict(Fate.LOSE, offered, 0);
             }
             int bytes = offered;

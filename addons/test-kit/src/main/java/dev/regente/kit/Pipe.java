@@ -43,6 +43,10 @@ final class Pipe {
         return lost;
     }
 
+    void markLost() {
+        lost = true;
+    }
+
     /** Resets the connection to which this pipe belongs. */
     void reset() {
         onReset.run();
@@ -97,9 +101,9 @@ final class Pipe {
         OutputStream out = to.getOutputStream();
         int at = 0;
         while (at < bytes.length) {
-            Direction.Verdict verdict = direction.decide(bytes.length - at);
+            Direction.Verdict verdict = direction.decide(this, bytes.length - at);
             if (verdict.fate() == Direction.Fate.LOSE) {
-                lost = true;
+
                 return true;
             }
             out.write(bytes, at, verdict.bytes());

@@ -9,6 +9,7 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Random;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +57,13 @@ class FaultProxyIT {
         client.setSoTimeout(TIMEOUT_MILLIS);
     }
 
+    /** The timeout of the test ends a wait that hangs. */
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        while (!condition.getAsBoolean()) {
+            Thread.sleep(2);
+        }
+    }
+
     private void assertConnectionEnded() {
         assertThatThrownBy(() -> {
                     while (true) {
@@ -95,6 +103,7 @@ class FaultProxyIT {
         assertThat(receive(3)).isEqualTo("one");
         proxy.toCaller().cut();
         send("two");
+        await(() -> proxy.toTarget().passed() >= 6);
         assertNothingReceived();
         assertThat(proxy.toTarget().passed()).isEqualTo(6);
         proxy.toCaller().heal();
@@ -158,6 +167,7 @@ class FaultProxyIT {
         assertThat(receive(3)).isEqualTo("one");
         proxy.toTarget().blackHole();
         send("lost");
+        await(proxy.toTarget()::hasLost);
         assertNothingReceived();
         assertThat(proxy.connections()).isOne();
         proxy.heal();
@@ -171,6 +181,7 @@ class FaultProxyIT {
         assertThat(receive(3)).isEqualTo("one");
         proxy.toTarget().blackHole();
         send("lost");
+        await(proxy.toTarget()::hasLost);
         client.shutdownOutput();
         assertNothingReceived();
         proxy.heal();

@@ -1,0 +1,23 @@
+package dev.regente.kit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.Socket;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class DirectionTest {
+    /** Otherwise the connection would go on with a gap in its stream. */
+    @Test
+    void healResetsPipeAsSoonAsItsBytesAreDiscarded() {
+        AtomicInteger resets = new AtomicInteger();
+        Direction direction = new Direction(1).blackHole();
+        Pipe pipe = new Pipe(direction, new Socket(), new Socket(), resets::incrementAndGet);
+        direction.add(pipe);
+
+        assertThat(direction.decide(pipe, 4).fate()).isEqualTo(Direction.Fate.LOSE);
+        direction.heal();
+
+        assertThat(resets).hasValue(1);
+    }
+}
