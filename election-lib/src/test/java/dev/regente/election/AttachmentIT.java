@@ -295,7 +295,7 @@ class AttachmentIT {
                 .peers(peers)
                 .safety(Safety.TOKENS)
                 .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofMillis(300))
+                .timeout(Duration.ofSeconds(10)) // no pause of a busy machine ends a lead
                 .data(directory.resolve("n" + id));
     }
 }

@@ -19,6 +19,7 @@ class DeprecatedNamesIT {
         return Election.builder("old")
                 .self(1)
                 .member(1, "127.0.0.1:0", Roster.Role.VOTER, 0)
+                .lease(SingleNode.LEASE)
                 .data(directory);
     }
 

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.election.Await.await;
 import static dev.regente.election.Await.awaitExplanation;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
@@ -61,7 +62,7 @@ class DuplicateNodeIT {
         Election first = start(1, "n1", null);
         Election second = start(2, "n2", null);
         Election third = start(3, "n3", null);
-        await(() -> leader(first, second, third) != 0);
+        awaitVoters(List.of(first, second, third));
         third.close();
         await(() -> leader(first, second) % 3 != 0);
 
@@ -72,6 +73,7 @@ class DuplicateNodeIT {
         Election back = start(3, "n3", null);
         await(() -> leader(first, second, back) != 0);
         awaitExplanation(stranger, "another process is connected as n3");
+        awaitVoters(List.of(first, second, back));
         assertThat(first.explain().toString()).doesNotContain("strange");
 
         // the majority needs the node that came back

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.election.Await.await;
 import static dev.regente.election.Await.awaitExplanation;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +24,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -42,6 +44,7 @@ class ElectionIT {
     private final Map<Integer, Election> nodes = new TreeMap<>();
     private final Map<Integer, List<String>> calls = new TreeMap<>();
     private Safety safety = Safety.TOKENS;
+    private Duration timeout = Duration.ofMillis(300);
 
     @BeforeEach
     void chooseAddresses() throws IOException {
@@ -60,8 +63,8 @@ class ElectionIT {
                 .peers(peers)
                 .safety(safety)
                 .heartbeat(Duration.ofMillis(50))
-                .timeout(Duration.ofMillis(300))
-                .lease(Duration.ofMillis(300))
+                .timeout(timeout)
+                .lease(timeout)
                 .data(directory.resolve("n" + id))
                 .onElected(lead -> recorded.add("elected " + lead.tokenOrZero()))
                 .onRevoked((lead, reason) -> recorded.add("revoked " + lead.tokenOrZero() + " " + reason));
@@ -79,6 +82,23 @@ class ElectionIT {
         }
     }
 
+    /** Starts all nodes with a lease that outlasts the pauses of a busy machine, and returns their leader. */
+    private int startWithLastingLeader() throws Exception {
+        timeout = Duration.ofSeconds(10);
+        startAll();
+        int leader = awaitAgreement(1, 2, 3);
+        keepOnlyPresentLead(leader);
+        return leader;
+    }
+
+    /** Waits for the leader's {@code onElected}, and forgets earlier calls: a contested first election may give it several tokens. */
+    private void keepOnlyPresentLead(int leader) throws Exception {
+        List<String> told = calls.get(leader);
+        String elected = "elected " + nodes.get(leader).leadership().term();
+        await(() -> told.contains(elected), () -> "n" + leader + " was told " + told);
+        List.copyOf(told).stream().takeWhile(call -> !call.equals(elected)).forEach(told::remove);
+    }
+
     private Integer[] nodesExcept(int leader) {
         List<Integer> others = new ArrayList<>(List.of(1, 2, 3));
         others.remove(Integer.valueOf(leader));
@@ -86,6 +106,7 @@ class ElectionIT {
     }
 
     private int awaitAgreement(Integer... ids) throws Exception {
+        awaitVoters(Stream.of(ids).map(nodes::get).toList());
         int[] leader = new int[1];
         await(
                 () -> {
@@ -121,6 +142,7 @@ class ElectionIT {
         startAll();
         int first = awaitAgreement(1, 2, 3);
         long older = nodes.get(first).leadership().term();
+        keepOnlyPresentLead(first);
         nodes.get(first).control().isolate(true);
         int second = awaitAgreement(nodesExcept(first));
         assertThat(second).isNotEqualTo(first);
@@ -156,8 +178,7 @@ class ElectionIT {
     @Test
     void closedLeaderIsRevokedAndReplaced() throws Exception {
         safety = Safety.LEASED;
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         nodes.get(leader).close();
         assertThat(calls.get(leader)).hasSize(2);
         assertThat(calls.get(leader).get(1)).endsWith(" CLOSED");
@@ -168,8 +189,7 @@ class ElectionIT {
 
     @Test
     void tokenIncreasesAcrossRestart() throws Exception {
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         long token = nodes.get(leader).lead().orElseThrow().token();
         closeAll();
         nodes.clear();
@@ -180,8 +200,7 @@ class ElectionIT {
 
     @Test
     void handOffMovesLeadOrReturnsReason() throws Exception {
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         int target = nodesExcept(leader)[0];
         int other = nodesExcept(leader)[1];
         HandOffResult refused = nodes.get(other).handOff(target).get(5, TimeUnit.MINUTES);
@@ -203,9 +222,7 @@ class ElectionIT {
     void callbackMayWaitForResultOfHandOff() throws Exception {
         AtomicReference<Election> self = new AtomicReference<>();
         CompletableFuture<HandOffResult> result = new CompletableFuture<>();
-        try (Election alone = Election.builder("orders")
-                .node(1)
-                .peers("1=127.0.0.1:0")
+        try (Election alone = SingleNode.builder("orders")
                 .volatileData()
                 .onElected(lead -> result.complete(self.get()
                         .handOff(0)
@@ -233,8 +250,7 @@ class ElectionIT {
 
     @Test
     void anotherNodeLeadsAfterStepDown() throws Exception {
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         nodes.get(leader).stepDown(ChronoUnit.FOREVER.getDuration());
         await(
                 () -> nodes.get(1).leadership().leader().map(NodeId::number).orElse(leader) != leader,
@@ -245,6 +261,7 @@ class ElectionIT {
 
     @Test
     void exceptionsOfListenersDoNotStopElection() throws Exception {
+        timeout = Duration.ofSeconds(10);
         for (int id = 1; id <= 3; id++) {
             Election node = nodeBuilder(id)
                     .trace(line -> {
@@ -293,8 +310,7 @@ class ElectionIT {
 
     @Test
     void ineligibleFollowerExplainsReasonAndGetsNoHandOff() throws Exception {
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         int cold = nodesExcept(leader)[0];
         assertThat(nodes.get(cold).control().request(new ElectionRequest.Eligible(false, "cold cache")))
                 .isTrue();
@@ -501,8 +517,7 @@ class ElectionIT {
 
     @Test
     void onlyLeaderRunsWorkAndWithItsToken() throws Exception {
-        startAll();
-        int leader = awaitAgreement(1, 2, 3);
+        int leader = startWithLastingLeader();
         List<Long> tokens = new ArrayList<>();
         nodes.get(leader).runIfLeader(tokens::add);
         assertThat(tokens)
@@ -517,7 +532,8 @@ class ElectionIT {
     @Test
     void nodeWithoutMajorityHasNoLeaderAndExplainsWhy() throws Exception {
         Election alone = start(3);
-        awaitExplanation(alone, "n1=");
+        awaitExplanation(alone, "n1=connection refused");
+        awaitExplanation(alone, "n2=connection refused");
         assertThat(alone.explain().key()).isEqualTo("no-leader");
         assertThat(alone.explain().toString()).contains("n1=connection refused").contains("n2=connection refused");
         assertThat(alone.isLeader()).isFalse();

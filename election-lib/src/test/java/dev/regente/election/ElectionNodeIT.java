@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.election.Await.await;
 import static dev.regente.election.Await.awaitExplanation;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,7 +13,6 @@ import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -35,6 +35,9 @@ class ElectionNodeIT {
 
     private String peers;
     private Safety safety = Safety.LEASED;
+    /** Outlasts the pauses of a busy machine. */
+    private Duration lease = Duration.ofSeconds(10);
+
     private final Map<Integer, ElectionNode> nodes = new TreeMap<>();
     /** The callbacks of each election on each node, with keys such as "n1 duty-1". */
     private final Map<String, List<String>> calls = new ConcurrentHashMap<>();
@@ -61,7 +64,7 @@ class ElectionNodeIT {
                 .safety(safety)
                 .heartbeat(Duration.ofMillis(60))
                 .timeout(Duration.ofMillis(500))
-                .lease(Duration.ofMillis(500))
+                .lease(lease)
                 .data(directory.resolve("n" + id));
     }
 
@@ -73,12 +76,8 @@ class ElectionNodeIT {
 
     /** A cluster of one node, which keeps nothing on a disk. */
     private ElectionNode startAlone() throws ElectionStartException {
-        ElectionNode node = Election.builder("duties")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .volatileData()
-                .buildNode()
-                .start();
+        ElectionNode node =
+                SingleNode.builder("duties").volatileData().buildNode().start();
         nodes.put(1, node);
         return node;
     }
@@ -126,20 +125,36 @@ class ElectionNodeIT {
         return ids.contains(leader) && on(leader, name).isLeader() ? leader : 0;
     }
 
-    private void awaitAgreement(List<String> names, List<Integer> ids) throws Exception {
-        await(() -> names.stream().allMatch(name -> leaderOf(name, ids) != 0), () -> names.stream()
-                .filter(name -> leaderOf(name, ids) == 0)
-                .limit(3)
-                .map(name -> name
-                        + ids.stream()
-                                .map(id -> "\n  n" + id + ": " + on(id, name).explain())
-                                .toList())
-                .toList()
-                .toString());
+    /** Waits until these nodes vote for one of them in each election, and returns what each leader says of itself. */
+    private Map<String, Leadership> awaitAgreement(List<String> names, List<Integer> ids) throws Exception {
+        Map<String, Leadership> leaders = new TreeMap<>();
+        for (String name : names) {
+            List<Election> voters = ids.stream().map(id -> on(id, name)).toList();
+            awaitVoters(voters);
+            await(
+                    () -> {
+                        int leader = leaderOf(name, ids);
+                        leaders.put(
+                                name,
+                                on(leader == 0 ? ids.get(0) : leader, name).leadership());
+                        return leader != 0 && leaders.get(name).self();
+                    },
+                    () -> name + ": " + voters.stream().map(Election::explain).toList());
+        }
+        return leaders;
+    }
+
+    private int awaitLeader(String name, List<Integer> ids) throws Exception {
+        return number(awaitAgreement(List.of(name), ids).get(name));
+    }
+
+    private static int number(Leadership leadership) {
+        return leadership.leader().orElseThrow().number();
     }
 
     @Test
     void manyElectionsAreSpreadAndSurviveNodeFailureAndRestart() throws Exception {
+        lease = Duration.ofSeconds(3); // the failover waits for it
         List<String> names = names(200);
         for (int id = 1; id <= 3; id++) {
             start(id);
@@ -147,40 +162,32 @@ class ElectionNodeIT {
         for (int id = 1; id <= 3; id++) {
             open(id, names);
         }
-        awaitAgreement(names, List.of(1, 2, 3));
-        Map<String, Integer> before = new TreeMap<>();
-        names.forEach(name -> before.put(name, leaderOf(name, List.of(1, 2, 3))));
-        Map<String, Long> tokens = new TreeMap<>();
-        before.forEach((name, leader) ->
-                tokens.put(name, on(leader, name).lead().map(Lead::token).orElse(0L)));
-        assertThat(new HashSet<>(before.values())).as("the duties are spread").containsExactlyInAnyOrder(1, 2, 3);
+        Map<String, Leadership> before = awaitAgreement(names, List.of(1, 2, 3));
+        assertThat(before.values().stream().map(ElectionNodeIT::number).distinct())
+                .as("the duties are spread")
+                .containsExactlyInAnyOrder(1, 2, 3);
 
         // for the others this is like a kill: connections close, and no more messages arrive
         nodes.get(3).isolate(true);
-        awaitAgreement(names, List.of(1, 2));
-        names.stream().filter(name -> before.get(name) == 3).forEach(name -> {
-            assertThat(on(leaderOf(name, List.of(1, 2)), name)
-                            .lead()
-                            .orElseThrow()
-                            .token())
-                    .isGreaterThan(tokens.get(name));
+        awaitAgreement(names, List.of(1, 2)).forEach((name, now) -> {
+            if (number(before.get(name)) == 3) {
+                assertThat(now.term()).as(name).isGreaterThan(before.get(name).term());
+            } else {
+                assertThat(now.leader()).as(name).isEqualTo(before.get(name).leader());
+            }
         });
-        names.stream().filter(name -> before.get(name) != 3).forEach(name -> assertThat(leaderOf(name, List.of(1, 2)))
-                .as(name)
-                .isEqualTo(before.get(name)));
-        nodes.get(3).isolate(false);
-        awaitAgreement(names, List.of(1, 2, 3));
 
-        Map<String, Long> highest = new TreeMap<>();
-        names.forEach(name -> highest.put(name, on(1, name).leadership().term()));
+        nodes.get(3).isolate(false);
+        Map<String, Leadership> highest = awaitAgreement(names, List.of(1, 2, 3));
+
         nodes.values().forEach(ElectionNode::close);
         for (int id = 1; id <= 3; id++) {
             start(id);
             open(id, names);
         }
-        awaitAgreement(names, List.of(1, 2, 3));
-        names.forEach(
-                name -> assertThat(on(1, name).leadership().term()).as(name).isGreaterThan(highest.get(name)));
+        awaitAgreement(names, List.of(1, 2, 3)).forEach((name, now) -> assertThat(now.term())
+                .as(name)
+                .isGreaterThan(highest.get(name).term()));
     }
 
     @Test
@@ -190,18 +197,14 @@ class ElectionNodeIT {
             start(id);
             open(id, names);
         }
-        awaitAgreement(names, List.of(1, 2, 3));
+        Map<String, Leadership> leaders = awaitAgreement(names, List.of(1, 2, 3));
         String moved = names.get(0);
-        int old = leaderOf(moved, List.of(1, 2, 3));
+        int old = number(leaders.get(moved));
         int target = old % 3 + 1;
         // the other nodes may know a leader before its own callback runs
         await(
-                () -> names.stream()
-                        .allMatch(name ->
-                                calls
-                                        .getOrDefault("n" + leaderOf(name, List.of(1, 2, 3)) + " " + name, List.of())
-                                        .stream()
-                                        .anyMatch(event -> event.startsWith("elected "))),
+                () -> names.stream().allMatch(name -> calls.get("n" + number(leaders.get(name)) + " " + name)
+                        .contains("elected " + leaders.get(name).term())),
                 () -> "not all leaders were told: " + calls);
         Map<String, List<String>> before = new TreeMap<>();
         calls.forEach((name, all) -> before.put(name, List.copyOf(all)));
@@ -243,13 +246,11 @@ class ElectionNodeIT {
                 .isEmpty();
         assertThat(on(2, "late").explain().toString()).contains("n1=connected, but the election is not open there");
         open(3, List.of("late", "early"));
-        awaitAgreement(List.of("late"), List.of(2, 3));
-        awaitAgreement(List.of("early"), List.of(1, 2, 3));
-
-        int leader = leaderOf("early", List.of(1, 2, 3));
+        int late = awaitLeader("late", List.of(2, 3));
+        int leader = awaitLeader("early", List.of(1, 2, 3));
         Election old = on(leader, "early");
         long token = old.lead().orElseThrow().token();
-        int late = leaderOf("late", List.of(2, 3));
+
         old.close();
         assertThat(calls.get("n" + leader + " early")).last().asString().isEqualTo("revoked " + token + " CLOSED");
         assertThat(old.isLeader()).isFalse();
@@ -258,11 +259,13 @@ class ElectionNodeIT {
         List<Integer> rest = new ArrayList<>(List.of(1, 2, 3));
         rest.remove(Integer.valueOf(leader));
         awaitAgreement(List.of("early"), rest);
-        assertThat(leaderOf("late", List.of(2, 3))).isEqualTo(late);
+        assertThat(awaitLeader("late", List.of(2, 3))).isEqualTo(late);
         // when it is opened again, it remembers its promises and follows
         open(leader, List.of("early"));
-        awaitAgreement(List.of("early"), List.of(1, 2, 3));
-        assertThat(on(leader, "early").leadership().term()).isGreaterThan(token);
+        assertThat(awaitAgreement(List.of("early"), List.of(1, 2, 3))
+                        .get("early")
+                        .term())
+                .isGreaterThan(token);
     }
 
     /** The event loop is busy while an election is closed and opened again, and a thread still uses the closed one. */
@@ -302,9 +305,7 @@ class ElectionNodeIT {
     void eligibilityCheckOfNodeRunsOnOneThreadForAllElections() throws Exception {
         AtomicReference<Eligibility> database = new AtomicReference<>(Eligibility.eligible());
         Set<Thread> threads = ConcurrentHashMap.newKeySet();
-        ElectionNode node = Election.builder("duties")
-                .node(1)
-                .peers("1=127.0.0.1:0")
+        ElectionNode node = SingleNode.builder("duties")
                 .volatileData()
                 .eligibleWhen(
                         () -> {

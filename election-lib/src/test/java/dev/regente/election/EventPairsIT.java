@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import static dev.regente.election.Await.await;
 import static dev.regente.election.Await.awaitExplanation;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.ElectionEvent.Kind;
@@ -70,13 +71,6 @@ class EventPairsIT {
         return leaders.get(0);
     }
 
-    /** A node with a new disk votes only after it has met the others; the second leader needs that vote. */
-    private void awaitVoters() throws Exception {
-        for (Election node : nodes.values()) {
-            await(node, each -> !each.explain().toString().contains("mute="));
-        }
-    }
-
     private void awaitNoLead(int id) throws Exception {
         List<String> called = calls.get(id);
         await(
@@ -98,11 +92,11 @@ class EventPairsIT {
         for (int id = 1; id <= 3; id++) {
             start(id, peers, safety);
         }
-        awaitVoters();
+        awaitVoters(List.copyOf(nodes.values()));
         int first = awaitLeader(0);
         nodes.get(first).control().isolate(true);
-        int second = awaitLeader(first);
         awaitNoLead(first);
+        int second = awaitLeader(first);
         nodes.get(first).control().isolate(false);
         nodes.get(second).stepDown(Duration.ofSeconds(2));
         int third = awaitLeader(second);

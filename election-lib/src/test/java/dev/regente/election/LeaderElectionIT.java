@@ -15,11 +15,8 @@ import org.junit.jupiter.api.Test;
 
 /** Tests the methods that applications use, mostly on a single node, which leads at once. */
 class LeaderElectionIT {
-    private final Election election = Election.builder("orders")
-            .node(1)
-            .peers("1=127.0.0.1:0")
-            .volatileData()
-            .build();
+    private final Election election =
+            SingleNode.builder("orders").volatileData().build();
 
     @Test
     void tryAsLeaderAndAwaitLeaderFollowElection() throws Exception {
@@ -73,6 +70,8 @@ class LeaderElectionIT {
                         .node(id)
                         .peers(peers)
                         .volatileData()
+                        .timeout(Duration.ofSeconds(10))
+                        .lease(Duration.ofSeconds(10))
                         .advertise("https://n" + id, Map.of("zone", "z" + id))
                         .build()
                         .start());

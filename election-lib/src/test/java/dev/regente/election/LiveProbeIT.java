@@ -30,12 +30,7 @@ class LiveProbeIT {
 
     @BeforeEach
     void start() throws Exception {
-        node = Election.builder("duties")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .data(directory)
-                .buildNode()
-                .start();
+        node = SingleNode.builder("duties").data(directory).buildNode().start();
         http = ElectionHttp.start(node, new Counters(), new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     }
 

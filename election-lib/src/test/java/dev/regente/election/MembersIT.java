@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import static dev.regente.election.Await.await;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +33,7 @@ class MembersIT {
     private String first;
     private String[] addresses;
     private Path key;
+    private Duration lease = Duration.ofMillis(300);
 
     @BeforeEach
     void chooseAddresses() throws Exception {
@@ -54,7 +56,7 @@ class MembersIT {
                 .security(new Security.SharedKey(key))
                 .heartbeat(Duration.ofMillis(50))
                 .timeout(Duration.ofMillis(300))
-                .lease(Duration.ofMillis(300))
+                .lease(lease)
                 .data(directory.resolve("n" + id));
     }
 
@@ -107,7 +109,7 @@ class MembersIT {
         for (int id = 1; id <= 3; id++) {
             start(id, first);
         }
-        awaitLeader();
+        awaitVoters(List.copyOf(running.values()));
         long token = 0;
         for (int id = 4; id <= 6; id++) {
             start(id, joining(id));
@@ -143,7 +145,7 @@ class MembersIT {
         start(1, first);
         start(2, first);
         start(3, first);
-        awaitLeader();
+        awaitVoters(List.copyOf(running.values()));
         running.remove(3).close();
         for (int id = 4; id <= 5; id++) {
             start(id, joining(id));
@@ -161,10 +163,11 @@ class MembersIT {
 
     @Test
     void leaderHandsOverBeforeItIsRemovedAndKnowsThatItIsOut() throws Exception {
+        lease = Duration.ofSeconds(10); // it must still lead when it is removed
         for (int id = 1; id <= 3; id++) {
             start(id, first);
         }
-        awaitLeader();
+        awaitVoters(List.copyOf(running.values()));
         int leader = running.values().stream()
                 .filter(Election::isLeader)
                 .findFirst()
@@ -192,7 +195,7 @@ class MembersIT {
         for (int id = 1; id <= 3; id++) {
             start(id, first);
         }
-        awaitLeader();
+        awaitVoters(List.copyOf(running.values()));
         Members members = running.get(1).members();
         assertThatThrownBy(() -> members.add(2, address(4), steps::add)).hasMessageContaining("a new number");
         assertThatThrownBy(() -> members.add(9, address(2), steps::add)).hasMessageContaining("n2 is at");

@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import static dev.regente.election.Await.await;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Health;
@@ -32,6 +33,10 @@ class RecoveryIT {
                 .lease(Duration.ofMillis(300));
     }
 
+    private ElectionBuilder alone() {
+        return SingleNode.builder("recovery").data(directory.resolve("n1"));
+    }
+
     private void hears(String what) throws Exception {
         await(() -> heard.contains(what), () -> what + ", but the application heard " + heard);
     }
@@ -39,8 +44,7 @@ class RecoveryIT {
     @ParameterizedTest
     @EnumSource(Failures.class)
     void leaderLeadsAgainWithNewToken(Failures kind) throws Exception {
-        try (Election election = builder(1, LoopbackPorts.peers(1))
-                .onElected(lead -> heard.add("elected " + lead.token()))
+        try (Election election = alone().onElected(lead -> heard.add("elected " + lead.token()))
                 .onRevoked((lead, reason) -> heard.add("revoked " + lead.token() + " " + reason + " " + lead.isValid()))
                 .listener(event -> {
                     if (event.kind() != ElectionEvent.Kind.EXPLAIN) {
@@ -78,7 +82,7 @@ class RecoveryIT {
                 nodes.add(builder(id, peers).safety(safety).build().start());
             }
             for (int round = 0; round < 2; round++) {
-                await(() -> nodes.stream().anyMatch(Election::isLeader), () -> "a leader");
+                awaitVoters(nodes);
                 Election failed =
                         nodes.stream().filter(Election::isLeader).findFirst().orElseThrow();
                 long token = failed.lead().orElseThrow().token();
@@ -100,12 +104,8 @@ class RecoveryIT {
     /** Also without a disk, and with a wish of the application that only the failed kernel knew. */
     @Test
     void allElectionsOfNodeGoOn() throws Exception {
-        try (ElectionNode node = Election.builder("recovery")
-                .node(1)
-                .peers(LoopbackPorts.peers(1))
-                .volatileData()
-                .buildNode()
-                .start()) {
+        try (ElectionNode node =
+                SingleNode.builder("recovery").volatileData().buildNode().start()) {
             for (String duty : List.of("a", "b")) {
                 node.election(duty)
                         .onElected(lead -> heard.add(duty + " elected " + lead.token()))
@@ -130,8 +130,7 @@ class RecoveryIT {
     /** A supervisor must restart the process: the application's kernel cannot be created anew. */
     @Test
     void nodeWithAttachedKernelHalts() throws Exception {
-        try (Election election = builder(1, LoopbackPorts.peers(1))
-                .attach(AttachmentIT.counter(1, new ArrayList<>()))
+        try (Election election = alone().attach(AttachmentIT.counter(1, new ArrayList<>()))
                 .onRevoked((lead, reason) -> heard.add("revoked " + reason))
                 .listener(event -> heard.add(event.kind().toString()))
                 .build()
@@ -147,7 +146,7 @@ class RecoveryIT {
     /** A close during the pause before a start after several failures ends the node at once. */
     @Test
     void closeEndsWaitingForNextStart() throws Exception {
-        Election election = builder(1, LoopbackPorts.peers(1)).build().start();
+        Election election = alone().build().start();
         for (int i = 0; i < 3; i++) {
             await(() -> election.explain().key().equals("leads"), () -> "a lead: " + election.explain());
             election.participant().run().loop().run(Failures.NO_MEMORY::now);
@@ -156,7 +155,7 @@ class RecoveryIT {
         election.close();
         assertThat(election.explain().toString()).contains("stopped");
         // the directory is free again
-        try (Election next = builder(1, LoopbackPorts.peers(1)).build().start()) {
+        try (Election next = alone().build().start()) {
             await(next::isLeader, () -> "a lead");
         }
     }

@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import static dev.regente.election.Await.await;
+import static dev.regente.election.Await.awaitVoters;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Counters;
@@ -101,7 +102,7 @@ class ReplaceIT {
         Election first = start(1);
         Election second = start(2);
         Election third = start(3);
-        awaitLeader(List.of(first, second, third));
+        awaitVoters(List.of(first, second, third));
         stop(1);
         Path original = directory.resolve("n1");
         Path copy = directory.resolve("copy");
@@ -119,7 +120,7 @@ class ReplaceIT {
         assertThat(mute(again)).startsWith("its data directory returned from a copy");
         Election secondAgain = start(2);
         await(() -> mute(again).isEmpty(), again::explain);
-        awaitLeader(List.of(again, secondAgain, third));
+        awaitVoters(List.of(again, secondAgain, third));
     }
 
     @Test
@@ -127,7 +128,7 @@ class ReplaceIT {
         Election first = start(1);
         Election second = start(2);
         Election third = start(3);
-        awaitLeader(List.of(first, second, third));
+        awaitVoters(List.of(first, second, third));
         long before = second.leadership().term();
         stop(1);
         wipe(1);
@@ -150,7 +151,7 @@ class ReplaceIT {
 
         assertThat(again.control().request(new ElectionRequest.Replace(false))).isTrue();
         await(() -> mute(again).isEmpty(), again::explain);
-        awaitLeader(List.of(again, secondAgain, third));
+        awaitVoters(List.of(again, secondAgain, third));
         // the majority needs its vote now
         stop(third.isLeader() ? 3 : 2);
         awaitLeader(List.of(again, running.containsKey(3) ? third : secondAgain));
@@ -171,7 +172,8 @@ class ReplaceIT {
         for (int id = 1; id <= 3; id++) {
             nodes.add(startVolatile(id));
         }
-        awaitLeader(nodes);
+        awaitVoters(nodes);
+
         stop(2);
         stop(3);
         nodes.set(1, startVolatile(2));
@@ -196,6 +198,7 @@ class ReplaceIT {
         Election second = start(2);
         Election observer = start(4);
         Election third = start(3);
+        awaitVoters(List.of(first, second, third));
         awaitLeader(List.of(first, second, third, observer));
         stop(3);
         wipe(3);
@@ -204,9 +207,11 @@ class ReplaceIT {
         await(() -> mute(again).startsWith("another disk was node 3 before"), again::explain);
         assertThat(again.control().request(new ElectionRequest.Replace(false))).isTrue();
         awaitLeader(List.of(first, second, again, observer));
-        Election leader = first.isLeader() ? first : second;
-        await(() -> leader.handOff(3).join().done(), leader::explain);
-        await(again, Election::isLeader);
+        await(again, replaced -> {
+            // whichever leads now; the target of a transfer may still lose its election
+            Stream.of(first, second).forEach(each -> each.handOff(3).join());
+            return replaced.isLeader();
+        });
         awaitLeader(List.of(again, observer));
     }
 
@@ -218,7 +223,7 @@ class ReplaceIT {
             nodes.put(id, open(id, names));
         }
         for (String name : names) {
-            awaitLeader(of(nodes, name));
+            awaitVoters(of(nodes, name));
         }
         stop(1);
         wipe(1);

@@ -20,9 +20,7 @@ class StopAndStartIT {
     @Test
     void stoppedElectionTakesPartAgainUntilItIsClosed() throws Exception {
         List<String> events = new CopyOnWriteArrayList<>();
-        Election election = Election.builder("stops")
-                .node(1)
-                .peers("1=127.0.0.1:0")
+        Election election = SingleNode.builder("stops")
                 .data(directory)
                 .onElected(lead -> events.add("elected " + lead.token()))
                 .onRevoked((lead, reason) -> events.add("revoked " + lead.token() + " " + reason))

@@ -4,6 +4,7 @@ import static dev.regente.election.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -18,10 +19,13 @@ class WarmUpIT {
 
     @Test
     void explicitWarmUpElectsLeadersAndStopsItsThreads() throws Exception {
+        // other test classes may have run in this JVM
+        Set<Thread> before = Thread.getAllStackTraces().keySet();
         await(() -> ElectionControl.rehearse(Duration.ofMillis(200)) > 0);
         // one that took too long ends after its call
         await(
                 () -> Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> !before.contains(thread))
                         .noneMatch(thread -> thread.getName().matches(".*-(loop|warm-up)")),
                 () -> "the end of " + Thread.getAllStackTraces().keySet());
     }

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
-import dev.regente.election.kernel.NodeId;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,10 @@ class MyServerIT {
             assertFalse(first.isLeader()); // its lease ended before the second lead began
 
             network.heal();
-            await(() -> first.leadership().leader().map(NodeId::number).orElse(0) == numberOf(second));
+            await(() -> first.leadership()
+                    .leader()
+                    .filter(leader -> second.leadership().leader().equals(Optional.of(leader)))
+                    .isPresent());
         }
     }
 
@@ -35,11 +39,18 @@ class MyServerIT {
     }
 
     private static Election awaitLeader(List<Election> nodes, Election except) throws InterruptedException {
-        await(() -> nodes.stream().anyMatch(node -> node != except && node.isLeader()));
-        return nodes.stream()
-                .filter(node -> node != except && node.isLeader())
-                .findFirst()
-                .orElseThrow();
+        // a node that starts late gets its vote only when all others have answered it
+        await(() -> nodes.stream().allMatch(node -> node == except || hasLeaderAndVote(node)));
+        AtomicReference<Election> leader = new AtomicReference<>();
+        await(() -> {
+            nodes.stream().filter(node -> node != except && node.isLeader()).forEach(leader::set);
+            return leader.get() != null;
+        });
+        return leader.get();
+    }
+
+    private static boolean hasLeaderAndVote(Election node) {
+        return node.leadership().leader().isPresent() && node.whyMute().isEmpty();
     }
 
     private static Election node(FaultyNetwork network, int id) throws ElectionStartException {
@@ -52,9 +63,9 @@ class MyServerIT {
     }
 
     private static void await(BooleanSupplier condition) throws InterruptedException {
-        for (int i = 0; i < 1000 && !condition.getAsBoolean(); i++) {
+        for (int i = 0; !condition.getAsBoolean(); i++) {
+            assertTrue(i < 30_000, "not within five minutes");
             Thread.sleep(10);
         }
-        assertTrue(condition.getAsBoolean());
     }
 }

@@ -42,7 +42,11 @@ class OneWayCutIT {
                     .build()
                     .start());
         }
-        await("all agree at the start", this::allAgree);
+        // a node that starts late gets its vote only when all others have answered it
+        await(
+                "all vote and agree at the start",
+                () -> allAgree()
+                        && nodes.stream().allMatch(node -> node.whyMute().isEmpty()));
     }
 
     @AfterEach

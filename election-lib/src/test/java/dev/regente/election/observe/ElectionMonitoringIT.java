@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
+import dev.regente.election.SingleNode;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
@@ -46,11 +47,7 @@ class ElectionMonitoringIT {
     }
 
     private ElectionBuilder nodeBuilder() {
-        return Election.builder("orders")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .data(directory.resolve("n1"))
-                .onLeaderChanged(now -> elected.countDown());
+        return SingleNode.builder("orders").data(directory.resolve("n1")).onLeaderChanged(now -> elected.countDown());
     }
 
     @AfterEach
@@ -145,7 +142,8 @@ class ElectionMonitoringIT {
             assertThat(server.getAttribute(name, "Token")).isEqualTo(1L);
             assertThat(server.getAttribute(name, "Cluster")).isEqualTo("orders");
             assertThat((String) server.getAttribute(name, "Explanation")).startsWith("leads, token=1");
-            assertThat((long) server.getAttribute(name, "RemainingMillis")).isBetween(1L, 500L);
+            assertThat((long) server.getAttribute(name, "RemainingMillis"))
+                    .isBetween(SingleNode.LEASE.toMillis() / 2, SingleNode.LEASE.toMillis());
             assertThat((String[]) server.getAttribute(name, "Advice"))
                     .containsExactly("1 voter survives no failure: list at least 3");
             assertThat(server.invoke(name, "handOff", new Object[] {0}, new String[] {"int"}))

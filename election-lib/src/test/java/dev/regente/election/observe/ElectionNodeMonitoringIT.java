@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionNode;
+import dev.regente.election.SingleNode;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -27,12 +28,7 @@ class ElectionNodeMonitoringIT {
 
     @BeforeEach
     void start() throws Exception {
-        node = Election.builder("orders")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .volatileData()
-                .buildNode()
-                .start();
+        node = SingleNode.builder("orders").volatileData().buildNode().start();
         node.election("duty-1").metrics(counters).open();
         node.election(NAME_TO_ESCAPE).metrics(counters).open();
         await(() -> node.elections().stream().allMatch(Election::isLeader));

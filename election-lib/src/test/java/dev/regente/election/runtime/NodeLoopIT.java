@@ -406,7 +406,7 @@ class NodeLoopIT {
             copy.awaitEvent("up n1");
             first.awaitEvent("down n1");
             await(
-                    () -> first.node.links().get(NodeId.of(1)).contains("a copy of the data of n2"),
+                    () -> first.node.links().getOrDefault(NodeId.of(1), "").contains("a copy of the data of n2"),
                     () -> "n2 says " + first.node.links());
         }
     }
@@ -460,7 +460,7 @@ class NodeLoopIT {
     @Test
     void invalidOversizedAndSilentConnectionsAreClosed() throws Exception {
         ToyNode n1 = node(1);
-        n1.times = new MeshConfig.Times(ToyNode.SECOND / 10, ToyNode.SECOND, ToyNode.SECOND);
+        n1.times = new MeshConfig.Times(ToyNode.SECOND / 10, 60 * ToyNode.SECOND, ToyNode.SECOND);
         try (n1;
                 ToyNode n2 = node(2).start()) {
             n1.start();

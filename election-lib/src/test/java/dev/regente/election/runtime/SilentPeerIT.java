@@ -27,6 +27,9 @@ class SilentPeerIT {
 
     private static final int TOY_CHANNEL = 1;
 
+    /** What n1 sends to n2 in the same turn as an event, so that no probe can come between them. */
+    private Map<String, String> replies = Map.of();
+
     private ToyNode n1;
     private SocketChannel peer;
     private final Frames.Queue out = new Frames.Queue(1 << 20);
@@ -36,6 +39,10 @@ class SilentPeerIT {
     private void connectPeer(long answerNanos) throws Exception {
         n1 = new ToyNode(1, ToyNode.freeAddresses(3));
         n1.onLoop = notice -> {
+            String reply = replies.get(((Toy.Saw) notice).what());
+            if (reply != null) {
+                n1.host.requestNow(Toy.send(2, reply));
+            }
             if (notice.equals(new Toy.Saw("received pass it on from n2"))) {
                 n1.host.requestNow(Toy.send(3, "passed on"));
             }
@@ -101,8 +108,8 @@ class SilentPeerIT {
 
     @Test
     void peerThatDoesNotAnswerProbeIsDisconnected() throws Exception {
+        replies = Map.of("up n2", "are you there");
         connectPeer(SHORT_TIMEOUT);
-        n1.ask(Toy.send(2, "are you there"));
         assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo("are you there");
         assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
         n1.awaitEvent("down n2");
@@ -110,12 +117,13 @@ class SilentPeerIT {
 
     @Test
     void peerThatAnswersProbesStaysConnected() throws Exception {
+        replies = Map.of("up n2", "one", "received next from n2", "two");
         connectPeer(LONG_TIMEOUT);
-        n1.ask(Toy.send(2, "one"));
         receiveFrame();
         assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
-        sendFrame(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER));
-        n1.ask(Toy.send(2, "two"));
+        assertThat(out.add(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER)))
+                .isTrue();
+        sendFrame(2, "next".getBytes(StandardCharsets.UTF_8));
         receiveFrame();
         assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
         assertThat(n1.seen).doesNotContain("down n2");
@@ -139,7 +147,8 @@ class SilentPeerIT {
         connectPeer(LONG_TIMEOUT);
         sendFrame(Frames.CONTROL, Control.ofKind(99));
         n1.awaitEvent("down n2");
-        assertThat(in.readFrom(peer)).isEqualTo(-1);
+        // n1 may have asked for the time, and probed, before it closed the connection
+        assertThat(peer.socket().getInputStream().readNBytes(1_000)).hasSizeLessThan(1_000);
     }
 
     @Test
@@ -165,7 +174,11 @@ class SilentPeerIT {
         release.countDown();
         n1.awaitEvent("received pass it on from n2").awaitEvent("down n3");
         n1.ask(Toy.send(2, "still here"));
-        assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo("still here");
+        byte[] frame = receiveFrame();
+        while (in.channel() == Frames.CONTROL) {
+            frame = receiveFrame(); // n1 probes its silent peer
+        }
+        assertThat(new String(frame, StandardCharsets.UTF_8)).isEqualTo("still here");
         assertThat(n1.stopReason.get()).isNull();
     }
 }

@@ -144,7 +144,7 @@ class ChangingPeersIT {
         // another process takes the free number, at another address
         Node next = new Node(3, key);
         next.list(one, two, next);
-        Await.await(() -> next.seen.containsAll(List.of("+n1", "+n2")));
+        Await.await(() -> next.seen.containsAll(List.of("+n1", "+n2")) && two.seen.size() >= 4);
         assertThat(two.seen).containsExactly("+n3", "+n1", "-n3", "+n3");
     }
 

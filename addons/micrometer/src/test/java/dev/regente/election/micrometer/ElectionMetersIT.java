@@ -8,11 +8,15 @@ import dev.regente.election.RevokeReason;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class ElectionMetersIT {
+    /** No pause of a busy machine ends it. */
+    private static final Duration LEASE = Duration.ofMinutes(5);
+
     private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
     private final ElectionMeters meters = new ElectionMeters(registry, Tags.of("node", "1"));
 
@@ -73,6 +77,7 @@ class ElectionMetersIT {
                 .node(1)
                 .peers("1=127.0.0.1:0")
                 .volatileData()
+                .lease(LEASE)
                 .metrics(meters)
                 .onLeaderChanged(now -> elected.countDown())
                 .build()) {
@@ -105,6 +110,7 @@ class ElectionMetersIT {
                 .node(1)
                 .peers("1=127.0.0.1:0")
                 .volatileData()
+                .lease(LEASE)
                 .buildNode()
                 .start()) {
             openAndWatchAsLeader(node, "mail");
