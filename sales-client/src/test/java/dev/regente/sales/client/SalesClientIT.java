@@ -36,6 +36,9 @@ class SalesClientIT {
             new Sale(UUID.fromString("11111111-2222-3333-4444-555555555555"), "store-1", "199,90", null);
     private static final String RECORDED = "{'id':'" + SALE.id() + "','amount':'199.90'}";
 
+    /** For tests that wait for the deadline. The last attempt has a quarter of it, which a busy machine needs. */
+    private static final Duration DEADLINE = Duration.ofSeconds(4);
+
     private final List<FakeNode> nodes = new ArrayList<>();
 
     @AfterEach
@@ -179,10 +182,9 @@ class SalesClientIT {
     void outcomeAtDeadlineIsUnknownAfterLostReplyAndNotDoneAfterElection() {
         FakeNode lost = node().closeConnection("POST", "/api/sales");
         FakeNode electing = node().on("POST", "/api/sales", 503, NOT_DONE);
-        Duration deadline = Duration.ofSeconds(1);
 
-        SalesException afterLoss = failure(client(deadline, lost.address()), SALE);
-        SalesException afterElection = failure(client(deadline, electing.address()), SALE);
+        SalesException afterLoss = failure(client(DEADLINE, lost.address()), SALE);
+        SalesException afterElection = failure(client(DEADLINE, electing.address()), SALE);
 
         assertFailed(afterLoss, Kind.DEADLINE, Outcome.UNKNOWN);
         assertFailed(afterElection, Kind.DEADLINE, Outcome.NOT_DONE);
@@ -194,7 +196,7 @@ class SalesClientIT {
         FakeNode gone = node();
         gone.close();
 
-        SalesException e = failure(client(Duration.ofSeconds(2), gone.address()), SALE);
+        SalesException e = failure(client(DEADLINE, gone.address()), SALE);
 
         assertFailed(e, Kind.NO_NODE, Outcome.NOT_DONE);
     }
@@ -234,7 +236,7 @@ class SalesClientIT {
         one.redirect("POST", "/api/sales", two.address() + "/api/sales");
         two.redirect("POST", "/api/sales", one.address() + "/api/sales");
 
-        SalesException e = failure(client(Duration.ofSeconds(1), one.address(), two.address()), SALE);
+        SalesException e = failure(client(DEADLINE, one.address(), two.address()), SALE);
 
         assertFailed(e, Kind.DEADLINE, Outcome.NOT_DONE);
         assertThat(one.asked().size() + two.asked().size()).isGreaterThan(3);

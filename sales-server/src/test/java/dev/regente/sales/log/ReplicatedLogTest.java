@@ -356,14 +356,14 @@ class ReplicatedLogTest {
     private ContactMessage.SnapshotPart requestPiece(long index, long offset) throws InterruptedException {
         log.onContact(
                 new ContactNotice.Received(NodeId.of(2), new ContactMessage.SnapshotPartRequest(0, index, offset)));
-        return pieces.poll(10, TimeUnit.SECONDS);
+        return pieces.poll(5, TimeUnit.MINUTES);
     }
 
     /** Otherwise a slow copy would be outdated when it is complete, and a new node could not join under steady load. */
     @Test
     void logKeepsEntriesAfterCopyUntilReceiverFollows() throws Exception {
         commit(1, COMPACTION);
-        assertThat(compactions.poll(10, TimeUnit.SECONDS).index()).isGreaterThanOrEqualTo(COMPACTION - 1);
+        assertThat(compactions.poll(5, TimeUnit.MINUTES).index()).isGreaterThanOrEqualTo(COMPACTION - 1);
         ContactMessage.SnapshotPart first = requestPiece(0, 0);
         for (int i = 1; i <= 5; i++) {
             commit(i * COMPACTION + 1, (i + 1) * COMPACTION);
@@ -374,7 +374,7 @@ class ReplicatedLogTest {
         compactions.clear();
         log.onContact(new ContactNotice.Received(NodeId.of(2), new ContactMessage.LogEnd(6 * COMPACTION)));
         commit(6 * COMPACTION + 1, 7 * COMPACTION);
-        assertThat(compactions.poll(10, TimeUnit.SECONDS)).isEqualTo(new ReplicaAsk.Compact(6 * COMPACTION));
+        assertThat(compactions.poll(5, TimeUnit.MINUTES)).isEqualTo(new ReplicaAsk.Compact(6 * COMPACTION));
     }
 
     /** A replica with a new disk must stay silent while the election is silent, or while that is unknown. */

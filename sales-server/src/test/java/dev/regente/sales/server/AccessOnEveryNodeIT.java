@@ -19,7 +19,7 @@ class AccessOnEveryNodeIT {
     void everyNodeRefusesTheSameCallers() throws Exception {
         Map<String, List<String>> documented = Access.documented();
         try (TestCluster cluster =
-                TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--demo-controls"))) {
+                TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"))) {
             TestCluster.await("the principal serves", () -> cluster.serves(3));
             TestCluster.await("the nodes recognize what they forward to each other", () -> cluster.node(3)
                     .log()

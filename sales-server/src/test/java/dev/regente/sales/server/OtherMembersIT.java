@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,6 +19,7 @@ class OtherMembersIT {
     private static final int MACHINES = 6;
 
     private final List<String> steps = new ArrayList<>();
+    private final AtomicInteger sold = new AtomicInteger();
 
     @Test
     void allMachinesAreReplacedAndHaveAllSales(@TempDir Path directory) throws Exception {
@@ -37,6 +39,8 @@ class OtherMembersIT {
                 members.add(id, each[id - 1].substring(2), steps::add);
                 members.remove(id - 3, steps::add);
                 cluster.stop(id - 3);
+                int before = sold.get();
+                await("sales go on", () -> sold.get() > before + 7 || seller.isDone());
             }
             ends.set(true);
             int sales = seller.get();
@@ -54,13 +58,14 @@ class OtherMembersIT {
         }
     }
 
-    private static int sell(TestCluster cluster, AtomicBoolean ends) {
-        int count = 0;
+    private int sell(TestCluster cluster, AtomicBoolean ends) {
+
         try {
             while (!ends.get()) {
-                cluster.record("s-" + count++);
+                cluster.record("s-" + sold.get());
+                sold.incrementAndGet();
             }
-            return count;
+            return sold.get();
         } catch (Exception e) {
             throw new IllegalStateException(e);
         }

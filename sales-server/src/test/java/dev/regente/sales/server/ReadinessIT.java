@@ -38,7 +38,7 @@ class ReadinessIT {
             cluster.awaitServingNode();
             cluster.record("before");
             for (int id : List.of(1, 2, 3)) {
-                await("node " + id + " is ready", () -> ready(cluster, id).status() == 200);
+                cluster.awaitReady(id);
             }
             cluster.stop(1);
             Files.move(cluster.data(1), directory.resolve("lost"));
@@ -53,7 +53,7 @@ class ReadinessIT {
             cluster.stop(1);
             replaceDisk(cluster, 1);
             cluster.start(1);
-            await("node 1 is ready", () -> ready(cluster, 1).status() == 200);
+            cluster.awaitReady(1);
             cluster.stop(2);
             cluster.record("after");
         }
@@ -65,7 +65,7 @@ class ReadinessIT {
                 new TestCluster(directory, 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--bind=127.0.0.1:0"))) {
             cluster.start(1, "1=127.0.0.1:1");
             assertThat(cluster.node(1).election().port()).isGreaterThan(1);
-            await("node 1 is ready", () -> ready(cluster, 1).status() == 200);
+            cluster.awaitReady(1);
         }
     }
 }

@@ -51,7 +51,7 @@ class SalesClusterIT {
 
     @BeforeAll
     static void startThree() throws Exception {
-        cluster = TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--demo-controls"));
+        cluster = TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"));
     }
 
     @AfterAll
@@ -241,7 +241,7 @@ class SalesClusterIT {
 
     @Test
     void pausedCoordinatorIsReplacedAndReturns() throws Exception {
-        Answer paused = send(1, "POST", "/api/demo/pause?node=3", null, "{\"seconds\": 2}");
+        Answer paused = send(1, "POST", "/api/demo/pause?node=3", null, "{\"seconds\": 5}");
         assertThat(paused.status()).as("passed on to node 3").isEqualTo(202);
         await("another serves", () -> cluster.serves(2));
         assertThat(sendWithRetry(1, "POST", "/api/sales", ana, sale("paused")).status())

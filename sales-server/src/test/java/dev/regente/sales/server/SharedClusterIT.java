@@ -48,7 +48,7 @@ class SharedClusterIT {
         cluster = TestCluster.start(
                 dir,
                 ReplicatedLog.Settings.DEFAULTS,
-                id -> List.of("--store="
+                id -> TestCluster.patient("--store="
                         + url.replaceFirst(
                                 "//[^/]+/", "//127.0.0.1:" + PROXIES.get(id).port() + "/")));
     }

@@ -126,11 +126,12 @@ class SnapshotIT {
                 .build()) {
             replacing.start();
             replacing.control().request(new ElectionRequest.Replace(false));
-            await("replaced", () -> !replacing.explain().toString().contains("mute="));
+            await("replaced", () -> !replacing.explain().toString().matches("does-not-answer.*|.*mute=.*"));
         }
         cluster.start(1);
         record(5);
         awaitAllSales(cluster);
+        cluster.awaitReady(1);
         cluster.stop(2);
         record(1);
         // a sale is acknowledged before its transaction commits

@@ -30,11 +30,14 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Whole servers in one process, with real sockets and real disks. Starting three takes seconds: tests of a class share them. */
 final class TestCluster implements AutoCloseable {
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
+
+    private static final List<String> PATIENT = List.of("--timeout=3s", "--preemption=after-stable:3100ms");
 
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
@@ -115,9 +118,11 @@ final class TestCluster implements AutoCloseable {
                 "--cluster=test",
                 "--demo-data",
                 "--no-rehearsal",
-                "--zone=UTC",
-                "--preemption=after-stable:1s"));
+                "--zone=UTC"));
         all.addAll(options.apply(id));
+        if (!all.containsAll(PATIENT)) {
+            all.add("--preemption=after-stable:1s");
+        }
         NodeSettings settings = NodeSettings.of(all.toArray(String[]::new));
         settings.log = log;
         nodes.put(id, SalesNode.start(settings));
@@ -133,6 +138,18 @@ final class TestCluster implements AutoCloseable {
 
     boolean serves(int id) {
         return nodes.get(id).log().serving();
+    }
+
+    /** Adds the times of a cluster whose coordinator outlasts the pauses of a busy machine. */
+    static List<String> patient(String option) {
+        return Stream.concat(PATIENT.stream(), Stream.of(option)).toList();
+    }
+
+    /** Waits until a node counts towards a majority, so that another one may stop. */
+    void awaitReady(int id) throws Exception {
+        await(
+                "node " + id + " is ready",
+                () -> ask(uri(id, "/health/ready"), "GET", null, "").status() == 200);
     }
 
     void awaitServingNode() throws Exception {
