@@ -59,8 +59,10 @@ class ReleasedDataIT {
         SalesNode node = SalesNode.start(NodeSettings.of(
                 "--id=" + id,
                 "--peers=" + peers,
+                "--bind=127.0.0.1:0",
                 "--http=127.0.0.1:0",
                 "--data=" + dir.resolve(data),
+                TestCluster.ALONE,
                 "--no-rehearsal"));
         address = "http://127.0.0.1:" + node.httpPort();
         while (!node.log().serving()) {

@@ -26,8 +26,13 @@ class SampleManagerIT {
     Path dir;
 
     private SalesNode start(String peers, String... more) throws StartException {
-        List<String> options = new ArrayList<>(
-                List.of("--id=1", "--peers=" + peers, "--http=127.0.0.1:0", "--data=" + dir, "--no-rehearsal"));
+        List<String> options = new ArrayList<>(List.of(
+                "--id=1",
+                "--peers=" + peers,
+                "--http=127.0.0.1:0",
+                "--data=" + dir,
+                TestCluster.ALONE,
+                "--no-rehearsal"));
         options.addAll(List.of(more));
         return SalesNode.start(NodeSettings.of(options.toArray(String[]::new)));
     }

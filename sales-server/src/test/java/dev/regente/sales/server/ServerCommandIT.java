@@ -163,7 +163,12 @@ class ServerCommandIT {
 
     private static NodeSettings settings(int port, Path data) {
         return NodeSettings.of(
-                "--id=1", "--peers=1=127.0.0.1:" + port, "--http=127.0.0.1:0", "--data=" + data, "--no-rehearsal");
+                "--id=1",
+                "--peers=1=127.0.0.1:" + port,
+                "--http=127.0.0.1:0",
+                "--data=" + data,
+                TestCluster.ALONE,
+                "--no-rehearsal");
     }
 
     private int initManager(String password, String... more) {

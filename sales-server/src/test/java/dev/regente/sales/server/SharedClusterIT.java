@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.Statement;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -140,7 +139,7 @@ class SharedClusterIT {
     void newNodesGetTokenAboveThatInDatabase() throws Exception {
         String own = PostgresFixture.url();
         TestCluster first = new TestCluster(
-                dir.resolve("first"), 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own));
+                dir.resolve("first"), 1, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--store=" + own));
         try (first) {
             first.start(1);
             first.record("a");
@@ -150,7 +149,7 @@ class SharedClusterIT {
             statement.execute("UPDATE regente_fencing SET token = 1000");
         }
         try (TestCluster anew = new TestCluster(
-                dir.resolve("anew"), 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of("--store=" + own))) {
+                dir.resolve("anew"), 1, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--store=" + own))) {
             anew.start(1);
             assertThat(anew.record("a")).as("the database has it").isTrue();
             assertThat(anew.node(1).log().status().token()).isGreaterThan(1000);

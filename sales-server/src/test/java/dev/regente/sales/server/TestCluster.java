@@ -39,6 +39,9 @@ final class TestCluster implements AutoCloseable {
 
     private static final List<String> PATIENT = List.of("--timeout=3s", "--preemption=after-stable:3100ms");
 
+    /** An option for a single node, which leads at once: no pause of a busy machine then ends its leadership. */
+    static final String ALONE = "--timeout=5m";
+
     private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
 
