@@ -11,7 +11,6 @@ public final class SingleNode {
 
     /** Returns the builder of node 1, on any free port. */
     public static ElectionBuilder builder(String cluster) {
-
         return Election.builder(cluster)
                 .node(1)
                 .peers("1=127.0.0.1:0")

@@ -103,7 +103,6 @@ final class Pipe {
         while (at < bytes.length) {
             Direction.Verdict verdict = direction.decide(this, bytes.length - at);
             if (verdict.fate() == Direction.Fate.LOSE) {
-
                 return true;
             }
             out.write(bytes, at, verdict.bytes());
