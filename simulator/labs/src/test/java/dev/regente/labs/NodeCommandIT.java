@@ -2,17 +2,16 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.tcp.LoopbackPorts;
 import dev.regente.support.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.StringJoiner;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,7 +21,7 @@ import picocli.CommandLine;
 
 /** The class that the tests grade elects a leader among three processes, and another one after a kill. */
 class NodeCommandIT {
-    private final List<Process> nodes = new ArrayList<>();
+    private final Map<Integer, Process> nodes = new HashMap<>();
 
     @TempDir
     Path directory;
@@ -38,7 +37,7 @@ class NodeCommandIT {
 
     @AfterEach
     void killAll() throws InterruptedException {
-        for (Process node : nodes) {
+        for (Process node : nodes.values()) {
             node.descendants().forEach(ProcessHandle::destroyForcibly);
             node.destroyForcibly().waitFor();
         }
@@ -57,54 +56,69 @@ class NodeCommandIT {
             Files.writeString(
                     files.filter(each -> each.endsWith(file)).findFirst().orElseThrow(), Course.text("/bully/" + file));
         }
-        String peers = freePeers();
-        for (int id = 1; id <= 3; id++) {
-            nodes.add(new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            "-XX:TieredStopAtLevel=1",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            Launcher.class.getName(),
-                            "node",
-                            project.toString(),
-                            "--id=" + id,
-                            "--peers=" + peers,
-                            "--lang=en")
-                    .redirectErrorStream(true)
-                    .redirectOutput(directory.resolve(id + ".log").toFile())
-                    .start());
-        }
-        awaitLeader(3);
-        nodes.get(2).destroyForcibly().waitFor();
-        awaitLeader(2);
+        String peers = LoopbackPorts.peers(3);
+        // Bully assumes that each answer comes in time. If node 2 campaigns beside node 3 and stalls, its announcement
+        // can be the last that node 1 hears; so node 3 joins when the others have finished.
+        start(project, peers, 1);
+        start(project, peers, 2);
+        await(1, said -> said.contains("node 2 is connected") && said.matches("(?s).*(follows|LEADS).*"));
+        await(2, said -> said.contains("node 2 LEADS"));
+        startConnected(project, peers, 3);
+        await(1, said -> said.contains("node 1 follows node 3"));
+        kill(3);
+        await(1, said -> said.substring(said.lastIndexOf("follows node 3"))
+                .lines()
+                .filter(line -> line.matches(".*(follows|LEADS).*"))
+                .reduce("", (before, last) -> last)
+                .endsWith("follows node 2"));
     }
 
-    /** Waits until the last leader that node 1 has named is this one. The timeout of the test ends a wait that hangs. */
-    private void awaitLeader(int id) throws Exception {
+    private void start(Path project, String peers, int id) throws IOException {
+        nodes.put(
+                id,
+                new ProcessBuilder(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Launcher.class.getName(),
+                                "node",
+                                project.toString(),
+                                "--id=" + id,
+                                "--peers=" + peers,
+                                "--lang=en")
+                        .redirectErrorStream(true)
+                        .redirectOutput(directory.resolve(id + ".log").toFile())
+                        .start());
+    }
+
+    /** A kernel starts without its peers if they take seconds to connect. Its announcement is lost then, and not repeated. */
+    private void startConnected(Path project, String peers, int id) throws Exception {
+        String begins = "node " + id + " starts";
         while (true) {
-            String said = Files.readString(directory.resolve("1.log"));
-            if (said.lines()
-                    .filter(line -> line.matches(".*(follows|LEADS).*"))
-                    .reduce("", (before, last) -> last)
-                    .endsWith("follows node " + id)) {
+            start(project, peers, id);
+            String said = await(id, text -> text.contains(begins));
+            if (said.substring(0, said.indexOf(begins)).contains("node 1 is connected")) {
                 return;
             }
-            assertThat(nodes.subList(0, id)).as(said).allMatch(Process::isAlive);
-            Thread.sleep(20);
+            kill(id);
         }
     }
 
-    private static String freePeers() throws IOException {
-        StringJoiner peers = new StringJoiner(",");
-        List<ServerSocket> sockets = new ArrayList<>();
-        for (int id = 1; id <= 3; id++) {
-            sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            peers.add(id + "=127.0.0.1:" + sockets.get(id - 1).getLocalPort());
+    private void kill(int id) throws InterruptedException {
+        nodes.remove(id).destroyForcibly().waitFor();
+    }
+
+    /** Waits for a node's output, and returns it. The timeout of the test ends a wait that hangs. */
+    private String await(int id, Predicate<String> condition) throws Exception {
+        while (true) {
+            String said = Files.readString(directory.resolve(id + ".log"));
+            if (condition.test(said)) {
+                return said;
+            }
+            assertThat(nodes.values()).as(said).allMatch(Process::isAlive);
+            Thread.sleep(20);
         }
-        for (ServerSocket socket : sockets) {
-            socket.close();
-        }
-        return peers.toString();
     }
 }
