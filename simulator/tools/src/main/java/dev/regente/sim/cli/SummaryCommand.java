@@ -130,6 +130,7 @@ final class SummaryCommand extends SimSubcommand {
                     svg,
                     chart.logarithmic(logarithmic.contains("x"), logarithmic.contains("y"))
                             .svg());
+            err().println("written: " + svg); // standard output is the table
         }
         return HELD;
     }

@@ -1,7 +1,5 @@
 package dev.regente.sim.stats;
 
-import java.util.Locale;
-
 /**
  * An estimate with its confidence interval.
  *
@@ -46,11 +44,12 @@ public record Interval(double estimate, double low, double high) {
     }
 
     /** Formats a number with as many digits as the width of the interval justifies. */
-    String format(double value) {
-        if (!hasWidth()) {
-            return Numbers.plain(value);
-        }
-        int digits = Math.max(0, 2 - (int) Math.floor(Math.log10(high - low)));
-        return String.format(Locale.ROOT, "%." + Math.min(12, digits) + "f", value);
+    private String format(double value) {
+        return Numbers.fixed(value, decimals());
+    }
+
+    /** The number of decimal places that the width of the interval justifies; -1 if it has no width. */
+    int decimals() {
+        return hasWidth() ? Math.min(12, Math.max(0, 2 - (int) Math.floor(Math.log10(high - low)))) : -1;
     }
 }

@@ -18,6 +18,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -212,17 +213,26 @@ public final class RunSummary {
         completeMetrics();
         String metric = metrics.size() == 1 ? Axis.ofMetric(metrics.get(0)) : "";
         ResultTable table = new ResultTable(metric, "runs", "mean", "95 % interval", "median", "99 %");
+        // all rows of a metric have the decimal places of its narrowest interval
+        Map<String, Integer> decimals = new HashMap<>();
+        groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
+            if (metrics.isEmpty() || metrics.contains(name)) {
+                decimals.merge(
+                        name, hasInterval(name, sample) ? mean(name, sample).decimals() : -1, Math::max);
+            }
+        }));
         groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
             if (metrics.isEmpty() || metrics.contains(name)) {
                 Interval mean = mean(name, sample);
+                DoubleFunction<String> text = value -> Numbers.fixed(value, decimals.get(name));
                 boolean hasMedian = sample.size() > 0 && !booleans.contains(name);
                 table.row(
                         (point.isEmpty() ? "" : series(point)) + (metrics.size() == 1 ? "" : " " + name),
                         sample.size() + (sample.size() == group.rows ? "" : " of " + group.rows),
-                        mean.format(mean.estimate()),
-                        hasInterval(name, sample) ? mean.format(mean.low()) + " to " + mean.format(mean.high()) : "-",
-                        hasMedian ? mean.format(sample.median()) : "-",
-                        hasMedian ? mean.format(sample.quantile(0.99)) : "-");
+                        text.apply(mean.estimate()),
+                        hasInterval(name, sample) ? text.apply(mean.low()) + " to " + text.apply(mean.high()) : "-",
+                        hasMedian ? text.apply(sample.median()) : "-",
+                        hasMedian ? text.apply(sample.quantile(0.99)) : "-");
             }
         }));
         return table;

@@ -40,6 +40,8 @@ class SummaryCommandTest extends CommandTest {
                 .hasSize(3)
                 .contains("network.loss=5%,electionMessages.sent,2,25,-38.531024,88.531024,7.0710678,25,30,30,20,30");
         assertThat(Files.readString(svg)).contains("</svg>");
+        assertThat(err.toString()).contains("written: " + svg);
+        assertThat(out.toString()).doesNotContain("written");
     }
 
     @Test
@@ -53,6 +55,25 @@ class SummaryCommandTest extends CommandTest {
         assertThat(sim("summary", rows.toString(), "--metric", "electionMessages.sent", "--format", "latex"))
                 .isZero();
         assertThat(out.toString()).contains(" & 1 & 10 & - & 10 & 10 ");
+    }
+
+    @Test
+    void latexRowsOfAMetricHaveEqualDecimalPlaces() throws IOException {
+        StringBuilder rows = new StringBuilder();
+        for (String row : List.of("1 10", "1 10.1", "2 100", "2 300", "3 7", "3 7", "4 1.23456")) {
+            rows.append("{\"point\":{\"cluster.nodes\":\"%s\"},\"agreedAtMillis\":%s}\n"
+                    .formatted((Object[]) row.split(" ")));
+        }
+        Path file = Files.writeString(folder.resolve("rows.jsonl"), rows);
+        assertThat(sim("summary", file.toString(), "--format=latex"))
+                .as("%s", err)
+                .isZero();
+        assertThat(out.toString())
+                .contains(
+                        "& 10.05 & 9.41 to 10.69 &",
+                        "& 200.00 & -1070.62 to 1470.62 &",
+                        "& 2 & 7.00 &",
+                        "& 1 & 1.23 & - &");
     }
 
     @Test
@@ -116,7 +137,7 @@ class SummaryCommandTest extends CommandTest {
         assertThat(sim(words)).as(err.toString()).isZero();
         assertThat(out.toString())
                 .startsWith("\\begin{tabular}{lrrrrr}\n\\hline\nelection messages sent & runs & mean & ")
-                .contains("\nRaft \\& friends, loss=5\\% & 2 & 25 & -39 to 89 & 25 & 30 \\\\\n")
+                .contains("\nRaft \\& friends, loss=5\\% & 2 & 25.0 & -38.5 to 88.5 & 25.0 & 30.0 \\\\\n")
                 .contains("\nalgorithm=bully, loss=5\\% & 2 & ");
         assertThat(Files.readString(svg)).contains(">Raft &amp; friends<", ">algorithm=bully<");
         words[5] = "--x=cluster.algorithm";
