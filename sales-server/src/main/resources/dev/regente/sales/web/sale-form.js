@@ -28,15 +28,17 @@ let shownToday = '';
 let soldAt = -Infinity;
 // The text of an amount that the seller has confirmed: a return, or an implausible amount.
 let confirmed = null;
+// Returns the open question or error in the present language: [text, answers]. null if there is none.
+let question = null;
 
 const usualAmounts = () => device.get(USUAL) ?? [];
 
-/** Returns the question about an implausible amount; null for a plausible one. */
+/** Returns a function that words the question about an implausible amount; null for a plausible one. */
 function doubtAbout(written, amount) {
-  if (mayBeCode(written)) return say('sell.may-be-code', written.trim());
+  if (mayBeCode(written)) return () => say('sell.may-be-code', written.trim());
   const known = usualAmounts().sort((one, other) => one - other);
-  if (known.length < MIN_KNOWN) return Number(amount) >= HIGH ? say('sell.high', money(amount)) : null;
-  return Number(amount) > FAR_ABOVE * known[known.length >> 1] ? say('sell.far-above', money(amount)) : null;
+  if (known.length < MIN_KNOWN) return Number(amount) >= HIGH ? () => say('sell.high', money(amount)) : null;
+  return Number(amount) > FAR_ABOVE * known[known.length >> 1] ? () => say('sell.far-above', money(amount)) : null;
 }
 
 function markReturn(returned) {
@@ -54,12 +56,18 @@ function saveDraft() {
   tab.set(DRAFT, { seller, returned: byId('returned').checked, ...Object.fromEntries(TEXTS.map((id) => [id, byId(id).value])) });
 }
 
-/** Shows what is wrong with a field. answers: the possible answers to a question, as [text, amount to write]. */
-function showError(id, text, answers = []) {
-  byId('question').hidden = text === '';
-  byId('amount').setAttribute('aria-invalid', String(id === 'amount' && text !== ''));
+export function paintQuestion() {
+  const [text, answers = []] = question?.() ?? [''];
+  byId('question').hidden = !question;
   byId('sale-error').textContent = text;
   show(byId('possible'), ...answers.map(([label, amount]) => make('button', { type: 'button', onclick: () => choose(amount) }, label)));
+}
+
+/** Shows what is wrong with a field, or nothing. words: returns the text, and the possible answers as [text, amount to write]. */
+function showError(id, words = null) {
+  question = words;
+  paintQuestion();
+  byId('amount').setAttribute('aria-invalid', String(id === 'amount' && words !== null));
   if (id) retype(byId(id));
 }
 
@@ -80,18 +88,18 @@ function readSale() {
   const answer = (one) => (returned ? say('last.return', money(one)) : money(one));
   const date = byId('date');
   // the second click of a double click finds the form empty, which is no error
-  if (written.trim() === '') showError('amount', performance.now() - soldAt < DOUBLE_CLICK_MILLIS ? '' : say('sell.no-amount'));
-  else if (isCode(unsigned)) showError('amount', say('sell.code', written));
+  if (written.trim() === '') showError('amount', performance.now() - soldAt < DOUBLE_CLICK_MILLIS ? null : () => [say('sell.no-amount')]);
+  else if (isCode(unsigned)) showError('amount', () => [say('sell.code', written)]);
   else if (!amount) {
-    const possible = unsigned === written ? possibleAmounts(written).map((one) => [answer(one), one]) : [];
-    showError('amount', say(possible.length > 0 ? 'sell.unclear' : 'sell.bad-amount', written), possible);
-  } else if (returned && !marked && confirmed !== written) showError('amount', say('sell.is-return'), [[answer(amount), written]]);
-  else if (doubt) showError('amount', doubt, [[answer(amount), written]]);
-  else if (byId('store').value === '') showError('store', say('sell.no-store'));
-  else if (date.validity.badInput || date.value === '') showError('date', say('problem.bad-date'));
-  else if (date.value > today() && !isDayInDoubt()) showError('date', say('problem.future-date'));
+    const possible = unsigned === written ? possibleAmounts(written) : [];
+    showError('amount', () => [say(possible.length > 0 ? 'sell.unclear' : 'sell.bad-amount', written), possible.map((one) => [answer(one), one])]);
+  } else if (returned && !marked && confirmed !== written) showError('amount', () => [say('sell.is-return'), [[answer(amount), written]]]);
+  else if (doubt) showError('amount', () => [doubt(), [[answer(amount), written]]]);
+  else if (byId('store').value === '') showError('store', () => [say('sell.no-store')]);
+  else if (date.validity.badInput || date.value === '') showError('date', () => [say('problem.bad-date')]);
+  else if (date.value > today() && !isDayInDoubt()) showError('date', () => [say('problem.future-date')]);
   else {
-    showError(null, '');
+    showError(null);
     const [store, product, note, payment] = ['store', 'product', 'note', 'payment'].map((id) => byId(id).value);
     return { amount, returned, store, date: date.value, product, note, payment };
   }
@@ -132,7 +140,7 @@ export function openForm(cpf) {
   for (const id of TEXTS) byId(id).value = draft?.seller === cpf ? draft[id] ?? '' : '';
   markReturn(draft?.seller === cpf && draft.returned === true);
   byId('date').value = shownToday = today();
-  showError(null, '');
+  showError(null);
   retype(byId('amount'));
 }
 
@@ -143,7 +151,7 @@ export function startForm(record) {
   byId('returned').addEventListener('change', () => {
     markReturn(byId('returned').checked);
     // an open question was about the other kind of entry
-    showError('amount', '');
+    showError('amount');
   });
   document.addEventListener('visibilitychange', moveToToday);
   byId('sale').addEventListener('submit', (event) => {

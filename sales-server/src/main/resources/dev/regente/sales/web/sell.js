@@ -7,7 +7,7 @@ import { begin, failed, get, session } from './login.js';
 import { learnNodes } from './nodes.js';
 import { discard, isFragile, keep, startSending, waiting, waitingOfOthers } from './outbox.js';
 import { addOwnSale, followToday, openOwnSales, paintOwnSales, startOwnSales } from './own-sales.js';
-import { correct, openForm, paintChoices, refreshForm, startForm } from './sale-form.js';
+import { correct, openForm, paintChoices, paintQuestion, refreshForm, startForm } from './sale-form.js';
 import { checkTime, isDayInDoubt, onTime } from './shop-clock.js';
 import { device } from './storage.js';
 import { learnStores, storeName } from './stores.js';
@@ -185,6 +185,7 @@ addEventListener('beforeunload', (event) => {
 });
 onLanguage(() => {
   paintChoices();
+  paintQuestion();
   if (session()) paintOwnSales();
   paint();
 });
