@@ -19,6 +19,7 @@ window.randomVisitor = (() => {
 
   async function frames(count) {
     for (let i = 0; i < count; i++) {
+      page.tellsAfter = 0; // else the story of a long run lags by the machine's speed
       page.frame(100);
       await settle();
     }

@@ -80,6 +80,7 @@ class ImportPageIT extends PagesFixture {
         press("#import tbody button");
         browser.type("#import-reason", "teste");
         browser.click("dialog .primary");
+        browser.await("!document.querySelector('dialog')"); // the total may still be that from before the import
         browser.awaitText("#total", "1.670,00");
 
         upload("second.csv", text.replace("100,00", "99,00"));

@@ -254,13 +254,14 @@ class ManagerPageIT extends PagesFixture {
         browser.awaitText("#sellers", "Ana");
         browser.click("#sales button");
         browser.awaitText("dialog", "Cancelar esta venda?");
+        browser.type("#void-reason", "engano");
         SalesClient manager = cluster.client();
         manager.login(LUCAS, "demo");
         manager.resetPassword(LUCAS, "demo");
-        browser.type("#void-reason", "engano");
-        browser.click("dialog button.primary");
+        // another request may learn of the end first, and close the dialog
+        browser.script("document.querySelector('dialog[open] button.primary')?.click()");
         browser.awaitText("#login-error", "A sessão terminou; entre de novo.");
-        assertThat(browser.all("dialog")).isEmpty();
+        browser.await("!document.querySelector('dialog')"); // removed by an event that follows its closing
         browser.awaitText("#link", "Ao vivo de ");
     }
 

@@ -49,7 +49,8 @@ class PagesFailoverIT extends PagesFixture {
     }
 
     @BeforeEach
-    void awaitPrincipal() throws Exception {
+    void awaitWholeCluster() throws Exception {
+        cluster.restartAll();
         cluster.awaitServing(3);
     }
 
@@ -104,6 +105,10 @@ class PagesFailoverIT extends PagesFixture {
         browser.press(Keys.ESCAPE);
         browser.awaitText("#full", "Tela cheia");
 
+        // a command is not given up on when it takes long
+        browser.script("const send = fetch; window.fetch = async (url, options) => {"
+                + "if (url.includes('/api/demo/pause')) await new Promise(done => setTimeout(done, 1600));"
+                + "return send(url, options) }");
         browser.click("[data-node='3'] [data-wish='pause']");
         browser.awaitText("[data-node='3'] .state", "não responde");
         browser.awaitText("[data-node='2'] .state", "coordena");
@@ -117,13 +122,15 @@ class PagesFailoverIT extends PagesFixture {
     void sellersPageLoadsWhileItsNodeIsDown() throws Exception {
         SellerPage shop = new SellerPage(browser);
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.await("!!navigator.serviceWorker.controller && !!localStorage.getItem('regente.nodes')");
+        browser.await("!!navigator.serviceWorker.controller"
+                + " && JSON.parse(localStorage.getItem('regente.nodes'))?.every(node => node.http)");
         cluster.processes().kill(1);
 
         browser.open(cluster.address(1) + "/sell");
 
         browser.await(SellerPage.OPEN);
         browser.awaitText("#own-total", "lançamento");
+        browser.awaitText("#link", "Conectado");
         cluster.restartAll();
         assertThat(browser.consoleErrors()).isEmpty();
     }
@@ -174,7 +181,7 @@ class PagesFailoverIT extends PagesFixture {
             browser.open(cluster.address(1) + "/sell");
             browser.switchTab();
         }
-        RealCluster.await("no sale waits on the device", () -> shop.waiting() == 0);
+        shop.awaitNoneWaiting();
 
         assertThat(recordedToday()).containsExactlyInAnyOrderElementsOf(typed);
         assertThat(browser.consoleErrors()).isEmpty();

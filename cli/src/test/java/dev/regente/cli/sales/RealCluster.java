@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
@@ -77,7 +78,7 @@ public final class RealCluster implements AutoCloseable {
             server.setDaemon(true);
             server.start();
         }
-        cluster.awaitSampleData();
+        cluster.awaitReady();
         return cluster;
     }
 
@@ -87,10 +88,7 @@ public final class RealCluster implements AutoCloseable {
             for (int id = 3; id > 0; id--) {
                 servers.processes().start(id); // the principal first: it need not take over from another
             }
-            awaitSampleData();
-            // a node that started late gets its vote only while both others run
-            await("all nodes may vote", () -> client().status().stream()
-                    .allMatch(view -> view.answered() && !view.cluster().hasNonNull("noVote")));
+            awaitReady();
             return this;
         } catch (Throwable e) {
             processes().ids().forEach(id -> System.out.println(processes().lastLines(id)));
@@ -99,13 +97,16 @@ public final class RealCluster implements AutoCloseable {
         }
     }
 
-    private void awaitSampleData() throws Exception {
+    private void awaitReady() throws Exception {
         awaitServing(3);
         SalesClient client = client();
         await("the sample data", () -> {
             client.login("56789012345", "demo");
             return true;
         });
+        // a node that started late may not listen yet, and gets its vote only while both others run
+        await("all nodes may vote", () -> client().status().stream()
+                .allMatch(view -> view.answered() && !view.cluster().hasNonNull("noVote")));
     }
 
     /** The date of the sample sale with this number, from 1 to 9. The last one is of the day of the first start. */
@@ -172,10 +173,14 @@ public final class RealCluster implements AutoCloseable {
 
     /** Kills the coordinator and returns its number. */
     public int killCoordinator() throws Exception {
-        await("a coordinator", () -> serving().isPresent());
-        int node = serving().orElseThrow();
-        processes().kill(node);
-        return node;
+        // asked only once: during a leadership transfer nobody serves
+        AtomicInteger node = new AtomicInteger();
+        await("a coordinator", () -> {
+            serving().ifPresent(node::set);
+            return node.get() > 0;
+        });
+        processes().kill(node.get());
+        return node.get();
     }
 
     /** Waits until a condition is true. An exception counts as false, until the time limit. */

@@ -49,6 +49,24 @@ record SellerPage(Browser browser) {
         browser.script("window.fetch = () => Promise.reject(new TypeError('no network'))");
     }
 
+    /** Stops the time after which the last sale can no longer be undone, until the page is loaded again. */
+    void holdUndo() {
+        browser.script(
+                "const set = setTimeout;"
+                        + "window.setTimeout = (run, millis, ...more) => set(millis === 15000 ? () => {} : run, millis, ...more)");
+    }
+
+    /** Waits until no sale waits on this device. The list may show a sale before the page has its confirmation. */
+    void awaitNoneWaiting() throws Exception {
+        RealCluster.await("no sale waits on the device", () -> waiting() == 0);
+    }
+
+    /** Waits until the page has the list of sales, which is its last request after the first login. */
+    void awaitList() {
+        browser.await("performance.getEntriesByType('resource')"
+                + ".some(each => each.name.includes('/api/sales?from=') && each.responseStatus === 200)");
+    }
+
     /** The number of sales that wait on this device, of all persons. */
     long waiting() {
         return browser.number("Object.keys(localStorage).filter(key => key.startsWith('regente.sale.')).length");

@@ -147,8 +147,11 @@ class SellerPageIT extends PagesFixture {
     @Test
     void clicksAndUndoLeaveOneSaleAndItsReturn() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.ANA);
+        shop.holdUndo();
+        // no time passes between the clicks
         browser.script("document.getElementById('amount').value = '44,40'; document.getElementById('note').value ="
-                + " 'duplo'; for (let i = 0; i < 3; i++) document.getElementById('record').click()");
+                + " 'duplo'; const now = performance.now(); performance.now = () => now;"
+                + " for (let i = 0; i < 3; i++) document.getElementById('record').click(); delete performance.now");
         browser.awaitText("#last", "44,40: registrada.");
         assertThat(browser.text("#sale-error")).isEmpty();
         browser.click("#undo");
@@ -182,7 +185,7 @@ class SellerPageIT extends PagesFixture {
         browser.click("#logout");
         shop.enter(SellerPage.ANA);
         browser.awaitText("#own-sales", "sem rede");
-        assertThat(shop.waiting()).isZero();
+        shop.awaitNoneWaiting();
         assertThat(browser.text("#others")).isEmpty();
         assertThat(recorded(SellerPage.ANA, "sem rede")).containsExactly("12.30");
         assertThat(recorded(SellerPage.JOAO, "sem rede")).isEmpty();
@@ -193,7 +196,7 @@ class SellerPageIT extends PagesFixture {
     @Test
     void saleStaysInListThatWasLoading() {
         shop.logIn(cluster.address(1), SellerPage.ANA);
-        browser.awaitText("#own-total", "lançamento");
+        shop.awaitList();
         browser.script("const send = window.fetch; window.fetch = async (url, options) => {"
                 + "const answer = await send(url, options);"
                 + "if (options.method === 'GET' && String(url).includes('/api/sales?')) {"
@@ -230,6 +233,7 @@ class SellerPageIT extends PagesFixture {
     @Test
     void saleSurvivesEndOfSession() throws Exception {
         shop.logIn(cluster.address(1), SellerPage.PEDRO);
+        shop.awaitList();
         manager.resetPassword(SellerPage.PEDRO, "demo");
         shop.sell("21,00", "sessão");
         browser.awaitText("#login-error", "A sessão terminou; entre de novo.");
@@ -237,7 +241,7 @@ class SellerPageIT extends PagesFixture {
         shop.enter(SellerPage.PEDRO);
         browser.awaitText("#own-sales", "sessão");
         assertThat(recorded(SellerPage.PEDRO, "sessão")).containsExactly("21.00");
-        assertThat(shop.waiting()).isZero();
+        shop.awaitNoneWaiting();
     }
 
     @Test

@@ -94,6 +94,20 @@ class ShopIT extends PagesFixture {
         assertThat(recorded("leitor", "amount")).containsExactly("4011.00");
     }
 
+    @Test
+    void openQuestionChangesItsLanguage() throws Exception {
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        shop.sell("12.345,60", "idioma");
+        browser.awaitText("#sale-error", "12.345,60 é um valor alto");
+        browser.click("#language");
+
+        assertThat(browser.text("#sale-error")).contains("12,345.60").doesNotContain("valor");
+        assertThat(browser.text("#possible button")).contains("12,345.60");
+        browser.click("#possible button");
+        browser.awaitText("#last", "12,345.60: recorded.");
+        assertThat(recorded("idioma", "amount")).containsExactly("12345.60");
+    }
+
     /** The device's clock is off by these days: when the page opens, at the sale, and when the sale is sent. */
     @ParameterizedTest
     @CsvSource({"-3, 0, 0", "2, 0, 0", "0, 400, 0", "0, -5, 3"})
@@ -142,6 +156,7 @@ class ShopIT extends PagesFixture {
     void resultStandsBelowAmountAboveKeyboard() {
         browser.phoneWithKeyboard();
         shop.logIn(cluster.address(1), SellerPage.ANA);
+        shop.holdUndo();
         browser.focus("#amount");
         browser.press("78912342", Keys.ENTER);
         browser.awaitText("#sale-error", "código");
@@ -172,7 +187,6 @@ class ShopIT extends PagesFixture {
         for (String lost : List.of("Sem conexão", "No connection")) {
             for (int width : List.of(320, 375, 440)) {
                 browser.phone(width, 380);
-                browser.await("document.documentElement.clientWidth === " + width);
                 assertThat(browser.script(
                                 "document.getElementById('link').textContent = arguments[0];"
                                         + "const top = document.querySelector('.top');"
@@ -203,6 +217,7 @@ class ShopIT extends PagesFixture {
     @Test
     void paymentMethodsAreSummedWithTheirReturns() {
         shop.logIn(cluster.address(1), SellerPage.JOAO);
+        shop.holdUndo();
         for (String amount : List.of("31,00", "42,00", "50,00")) {
             browser.click("#payment [value=pix]");
             shop.sell(amount, "pago");

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.openqa.selenium.By;
 import org.openqa.selenium.Dimension;
+import org.openqa.selenium.ElementClickInterceptedException;
 import org.openqa.selenium.JavascriptException;
 import org.openqa.selenium.Keys;
 import org.openqa.selenium.OutputType;
@@ -34,6 +35,17 @@ import org.openqa.selenium.logging.LogType;
  */
 public final class Browser {
     static final Duration LIMIT = Duration.ofMinutes(5);
+
+    /** Swallows a click that misses an element; {@code endClick} tells whether one has hit. An option needs no aim. */
+    private static final String WATCH_CLICK = """
+            const element = arguments[0], watch = new AbortController();
+            let hit = element.matches('option');
+            for (const type of ['mousedown', 'click']) addEventListener(type, event => {
+              if (hit || !event.isTrusted) return;
+              if (element.contains(event.target)) hit = type === 'click';
+              else { event.preventDefault(); event.stopImmediatePropagation(); }
+            }, {capture: true, signal: watch.signal});
+            window.endClick = () => { watch.abort(); return hit; };""";
 
     /** Browsers by language, which is fixed when a browser starts. */
     private static final Map<String, Browser> SHARED = new HashMap<>();
@@ -65,10 +77,6 @@ public final class Browser {
     }
 
     private void reset() {
-        for (String origin : visited) {
-            driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
-        }
-        visited.clear();
         Set<String> old = driver.getWindowHandles();
         driver.switchTo().newWindow(WindowType.TAB);
         String fresh = driver.getWindowHandle();
@@ -77,6 +85,11 @@ public final class Browser {
             driver.close();
         }
         driver.switchTo().window(fresh);
+        // only now: an open page could store something again
+        for (String origin : visited) {
+            driver.executeCdpCommand("Storage.clearDataForOrigin", Map.of("origin", origin, "storageTypes", "all"));
+        }
+        visited.clear();
         desktop();
         print(false);
         ignoredErrors = List.of();
@@ -93,6 +106,7 @@ public final class Browser {
     /** Sets the size of a desktop's screen. */
     public void screen(int width, int height) {
         driver.manage().window().setSize(new Dimension(width, height));
+        awaitLayout("innerWidth === " + width);
     }
 
     /** Sets the touch screen of a phone. The window itself cannot be made that narrow. */
@@ -120,6 +134,21 @@ public final class Browser {
                 "Emulation.setDeviceMetricsOverride",
                 Map.of("width", width, "height", height, "deviceScaleFactor", phone ? 2 : 1, "mobile", phone));
         driver.executeCdpCommand("Emulation.setTouchEmulationEnabled", Map.of("enabled", phone));
+        // a phone widens its window for a page that is too wide
+        awaitLayout((phone ? "document.documentElement.clientWidth" : "innerWidth") + " === " + width);
+    }
+
+    /** The browser resizes a page asynchronously. An empty tab has nothing to lay out. */
+    private void awaitLayout(String resized) {
+        if (!Boolean.TRUE.equals(ask("location.href === 'about:blank'"))) {
+            await(resized);
+            awaitFrame();
+        }
+    }
+
+    /** Waits until the page has drawn a whole frame, in which it reacts to new sizes of its elements. */
+    public void awaitFrame() {
+        ask("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
     }
 
     /** Runs statements in each page that this tab opens from now on, before the page's own scripts. */
@@ -258,11 +287,21 @@ public final class Browser {
         });
     }
 
-    /** Clicks on the first match. */
+    /**
+     * Clicks on the first match with the mouse. The page may move or replace the element between aiming and releasing
+     * the button: such a click has no effect, and is repeated.
+     */
     public void click(String css) {
-        retryIfStale(() -> {
-            find(css).click();
-            return css;
+        await(() -> "a click reaches " + css, () -> {
+            WebElement element = find(css);
+            script(WATCH_CLICK, element);
+            try {
+                element.click();
+            } catch (ElementClickInterceptedException | StaleElementReferenceException e) {
+                // it has missed
+            }
+            // a click that has opened another page has hit
+            return (Boolean) script("return window.endClick?.() ?? true");
         });
     }
 

@@ -117,6 +117,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     /** The elements that leave the window sideways, or on a desktop at all, and texts in a column of a few letters. */
     private Object misplaced() {
+        browser.awaitFrame();
         return browser.ask(
                 "[...document.querySelectorAll('header h1, header select, nav button, #theatre p, #stage [data-node] *, #choices,"
                         + " footer button, #said, #timeline, #story, dialog[open]')].filter(each => {"
@@ -155,7 +156,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         assertThat(misplaced()).isEqualTo(List.of());
         browser.picture("first-" + name);
         setOption("algorithm", "database"); // it has the longest name
-        browser.await("!!document.querySelector('.database')");
+        browser.await("!!document.querySelector('.database') && playground.leaders.length === 1");
         assertThat(misplaced()).isEqualTo(List.of());
         assertThat(browser.count(".crowded")).as("notes without room").isZero();
         browser.picture("database-" + name);
@@ -163,6 +164,8 @@ class NeverMisleadsIT extends PlaygroundFixture {
         challenge("two-leaders", ":");
         browser.ask("playground.page.actions.change('kill', [{do: 'crash', what: 4}])");
         browser.ask("playground.page.actions.cut([[1, 2]])");
+        browser.await("!playground.page.changing && playground.page.run.course.over");
+        redraw();
         browser.awaitText("#tries", language.equals("en") ? "Press Play" : "Aperte Continuar");
         assertThat(browser.text("#play")).isEqualTo(language.equals("en") ? "Play" : "Continuar");
         browser.ask(

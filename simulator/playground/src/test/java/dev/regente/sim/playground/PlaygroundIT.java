@@ -41,10 +41,18 @@ class PlaygroundIT extends PlaygroundFixture {
         assertThat(browser.ask("playground.page.playing"))
                 .as("a pause outlasts a change")
                 .isEqualTo(false);
+        // it plays by the browser's frames; the page itself stops that, because what was seen too far is kept as an old
+        // course
+        browser.script("""
+                const {page} = playground, look = () => {
+                  if (playground.node(4).role !== 'seeking' && !playground.node(4).leads) return requestAnimationFrame(look);
+                  window.played = page.playing && !page.choices.open;
+                  page.play(false);
+                };
+                look()""");
         browser.press(Keys.SPACE); // the focus is on node 5 again
-        assertThat(browser.ask("playground.page.playing && !playground.page.choices.open"))
-                .isEqualTo(true);
-        browser.await("playground.node(4).role === 'seeking' || playground.node(4).leads"); // by the browser's frames
+        browser.await("'played' in window");
+        assertThat(browser.ask("played")).isEqualTo(true);
         playUntil("playground.leaders.join() === '4'");
         assertThat(browser.text("#says")).isEqualTo("Node 4 leads");
         assertThat(browser.text("#why"))

@@ -21,7 +21,7 @@ class EarlyExitHookTest {
     @TempDir
     Path folder;
 
-    private Process start(String command, String kernel, boolean hasTimeLimit) throws IOException {
+    private Process start(String command, String kernel, String timeLimit) throws IOException {
         Path scenario = Files.writeString(
                 folder.resolve("own.yaml"),
                 "until: 1s\ncluster: { safety: classic, heartbeat: off, algorithm: 'class:" + kernel + "' }\n");
@@ -29,7 +29,7 @@ class EarlyExitHookTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1", // most of the time of such a short program is its start
                 "-XX:+UseSerialGC",
-                "-Dregente.handler=" + (hasTimeLimit ? "1s" : "0"),
+                "-Dregente.handler=" + timeLimit,
                 "-cp",
                 System.getProperty("java.class.path"),
                 SimCommand.class.getName(),
@@ -43,7 +43,7 @@ class EarlyExitHookTest {
 
     @Test
     void kernelThatCallsSystemExitIsReported() throws Exception {
-        Process process = start("run", "edu.example.Quits", true);
+        Process process = start("run", "edu.example.Quits", "5m");
         try (BufferedReader output = process.inputReader()) {
             // the warnings about its byte code come first
             assertThat(output.lines().toList())
@@ -58,13 +58,14 @@ class EarlyExitHookTest {
     @ParameterizedTest
     @ValueSource(strings = {"sweep", "explore"})
     void kernelThatNeverReturnsIsReportedWithItsEvent(String command) throws Exception {
-        Process process = start(command, "edu.example.NeverDone", true);
+        // the limit includes the loading of classes before the loop
+        Process process = start(command, "edu.example.NeverDone", "4s");
         try (BufferedReader output = process.inputReader()) {
             assertThat(output.lines().filter(line -> line.startsWith("a kernel")))
                     .singleElement()
                     .asString()
                     .startsWith(
-                            "a kernel did not return within 1 s, and there is no result: edu.example.NeverDone on n")
+                            "a kernel did not return within 4 s, and there is no result: edu.example.NeverDone on n")
                     .contains(": Started[")
                     .contains("; it is at edu.example.NeverDone.begin(NeverDone.java:");
         } finally {
@@ -76,7 +77,7 @@ class EarlyExitHookTest {
     @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a process that is ended by another there has no last word")
     void stoppedProgramReportsLineOfRunningKernel() throws Exception {
-        Process process = start("run", "edu.example.NeverDone", false);
+        Process process = start("run", "edu.example.NeverDone", "0");
         try (BufferedReader output = process.inputReader()) {
             String line = output.readLine();
             while (line != null && line.startsWith("warning: ")) { // about its byte code

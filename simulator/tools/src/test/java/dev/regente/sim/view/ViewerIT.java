@@ -12,6 +12,7 @@ import dev.regente.sim.cli.SimCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -313,6 +314,7 @@ class ViewerIT {
                         .node(1)
                         .peers("1=127.0.0.1:0")
                         .volatileData()
+                        .timeout(Duration.ofMinutes(5)) // no stall ends its leadership
                         .trace(log)
                         .onElected(lead -> elected.countDown())
                         .build()
