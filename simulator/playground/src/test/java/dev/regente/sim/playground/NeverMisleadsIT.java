@@ -8,8 +8,10 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +32,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
 
     /** A hang ends at the browser's limit for scripts. {@code -Dregente.seed=N} presses other controls. */
     @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES) // all scenarios take minutes, and each has the browser's limit
     void randomControlsBreakNoScenario() throws IOException {
         int presses = Boolean.getBoolean("regente.long") ? 40 : 8;
         Random seeds = new Random(Long.getLong("regente.seed", 1));
