@@ -47,6 +47,8 @@ for (const [colorScheme, width] of [['light', 1280], ['dark', 1280], ['light', 3
 
 const page = await open({});
 await page.goto(site, {waitUntil: 'networkidle'});
+// the button is there before Vue has mounted, and ignores clicks until then
+await page.waitForFunction("!!document.getElementById('app').__vue_app__");
 await page.click('.DocSearch-Button');
 for (const [words, expected] of Object.entries(SEARCHES)) {
   await page.fill('#localsearch-input', words);
