@@ -301,8 +301,8 @@ public final class ElectionBuilder {
 
     /**
      * Says that the data of this node was restored from a backup, into an empty directory, and that it belongs to a new cluster. It then
-     * ignores the machines of the earlier cluster, and never takes their members as proof that its own disk is stale. Give it at every
-     * start with this directory.
+     * ignores the machines of the earlier cluster that knew its earlier disk, and never takes their members as proof that its own disk is
+     * stale. Give it at every start with this directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");

@@ -5,6 +5,8 @@ import static dev.regente.election.Await.awaitExplanation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.storage.RecordStore;
 import dev.regente.election.tcp.LoopbackPorts;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -149,6 +151,14 @@ class StaleDiskIT {
                 .toList();
     }
 
+    private int earlierDisksOf(int id) throws IOException {
+        return RecordStore.peek(directory.resolve("n" + id).resolve("election-term.record")).stream()
+                .mapToInt(stored ->
+                        TermRecord.fromValue(stored).conflicts().earlierDisks().size())
+                .max()
+                .orElse(0);
+    }
+
     /** Makes a node that does not run an observer: the command is interrupted when it waits for the connection. */
     private void addObserver(int leader, int id) throws Exception {
         try {
@@ -258,6 +268,8 @@ class StaleDiskIT {
                 start(id, node(id, peers(restored)).restored());
             }
             awaitLeaderAmong(restored);
+            // node 4 names the earlier disk only once, and a cut may lose that: RestoredNodeTest has those cases
+            await(() -> earlierDisksOf(1) == 2);
             // a node that has just got its vote examines the next message
             running.get(1).control().isolate(true);
             running.get(1).control().isolate(false);

@@ -90,7 +90,11 @@ final class Lineage {
     boolean mayAdopt(NodeId from, ElectionMessage message) {
         Long known = peers.identity(from);
         boolean isStranger = hasVote() && known != null && known != message.identity();
-        return !isEnforced || !(isStranger || knowAnotherDisk.contains(from) || isOfEarlierCluster(message));
+        return !isEnforced
+                || !(isStranger
+                        || knowAnotherDisk.contains(from)
+                        || isOfEarlierCluster(message)
+                        || mayBeLeftOver(from, message));
     }
 
     // ------------------------------------------------------------------ messages
@@ -168,13 +172,13 @@ final class Lineage {
         if (fork.isPresent()) {
             boolean forgot =
                     isUnknownThere ? isAlone : node.self().equals(fork.get().soleVoter());
-            return forgot ? Verdict.PROVES_STALE : Verdict.FORKED;
+            return forgot && !mayBeLeftOver(from, message) ? Verdict.PROVES_STALE : Verdict.FORKED;
         }
         long ahead = id.changes() - own.changes();
         if (ahead > 0 && isAlone) {
             // only this node could have made the next change
             boolean isProven = !restored || knownDisk(message.body()) == node.identity();
-            return isProven ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
+            return isProven && !mayBeLeftOver(from, message) ? Verdict.PROVES_STALE : Verdict.MAY_BE_AHEAD;
         }
         boolean hasLaterTerm = own.term() > id.term() || roles.leader.leadTerm() >= id.term();
         if (ahead > 1 && (hasLaterTerm || (isUnknownThere && roles.follower.isFollowing()))) {
@@ -220,6 +224,16 @@ final class Lineage {
 
     private boolean isOfEarlierCluster(ElectionMessage message) {
         return restored && voter.record().conflicts().earlierDisks().contains(message.identity());
+    }
+
+    /**
+     * Whether the sender may belong to the cluster from before the restore, although it knows this disk: a node without a vote accepts
+     * any disk, and its message about the earlier one may have been lost.
+     */
+    private boolean mayBeLeftOver(NodeId from, ElectionMessage message) {
+        boolean votesThere = message.body() instanceof NewMembers news
+                && news.members().voters().contains(from);
+        return restored && !votesThere && !node.roster().votes(from);
     }
 
     private static String inWords(Verdict verdict) {
