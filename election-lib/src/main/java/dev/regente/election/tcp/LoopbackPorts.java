@@ -49,7 +49,7 @@ public final class LoopbackPorts {
         int start = ThreadLocalRandom.current().nextInt(LOWEST, HIGHEST);
         for (int i = 0; i < HIGHEST - LOWEST && found.size() < count; i++) {
             int port = LOWEST + (start - LOWEST + i) % (HIGHEST - LOWEST);
-            if (reserve(port) && isFree(port)) {
+            if (reserve(port)) {
                 found.add(port);
             }
         }
@@ -85,7 +85,7 @@ public final class LoopbackPorts {
                 .collect(Collectors.joining(","));
     }
 
-    /** Returns false if this process or another one has reserved the port. */
+    /** Returns false if the port is in use, or this process or another one has reserved it. */
     private static boolean reserve(int port) {
         try {
             if (locks == null || !locks.isOpen()) {
@@ -97,6 +97,9 @@ public final class LoopbackPorts {
             FileLock lock = locks.tryLock(port, 1, false);
             if (lock == null) {
                 return false;
+            } else if (!isFree(port)) {
+                lock.release();
+                return false;
             }
             RESERVED.add(lock);
             if (RESERVED.size() > MOST_RESERVED) {
@@ -106,7 +109,7 @@ public final class LoopbackPorts {
         } catch (OverlappingFileLockException e) {
             return false;
         } catch (IOException | InvalidPathException e) {
-            return true; // without the file, a free port is still very likely to stay free
+            return isFree(port); // without the file, a free port is still very likely to stay free
         }
     }
 

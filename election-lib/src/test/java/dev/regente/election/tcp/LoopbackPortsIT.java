@@ -3,9 +3,13 @@ package dev.regente.election.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class LoopbackPortsIT {
@@ -18,6 +22,23 @@ class LoopbackPortsIT {
 
         public static void main(String[] arguments) throws IOException {
             LoopbackPorts.find(MANY).forEach(System.out::println);
+        }
+    }
+
+    private final List<ServerSocket> inUse = new ArrayList<>();
+
+    /** Ports that are in use and no longer reserved must not take the place of a reserved one. */
+    @BeforeEach
+    void usePorts() throws IOException {
+        for (int i = 0; i < 500; i++) {
+            inUse.add(new ServerSocket(LoopbackPorts.find(1).get(0), 1, InetAddress.getLoopbackAddress()));
+        }
+    }
+
+    @AfterEach
+    void closePorts() throws IOException {
+        for (ServerSocket socket : inUse) {
+            socket.close();
         }
     }
 
