@@ -37,6 +37,7 @@
     <sequential>
       <relocate from="@{from}" version="0.1.0-SNAPSHOT"/>
       <relocate from="@{from}" version="0.3.0-SNAPSHOT"/>
+      <relocate from="@{from}" version="0.4.0-SNAPSHOT"/>
       <!-- release/make adds the SNAPSHOT of each release here -->
     </sequential>
   </macrodef>
