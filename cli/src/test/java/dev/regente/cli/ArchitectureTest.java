@@ -139,9 +139,9 @@ class ArchitectureTest {
     void onlyOneClassOfLibraryReadsMonotonicClock() {
         Set<String> readers = new TreeSet<>();
         for (JavaClass type : main) {
-            // the starter measures times of jobs, and the library's clock is not public
+            // add-ons measure times of their own, and the library's clock is not public
             if (type.getPackageName().startsWith("dev.regente.election")
-                    && !type.getPackageName().endsWith(".spring")) {
+                    && !type.getPackageName().matches(".*\\.(spring|kubernetes)")) {
                 type.getAccessesFromSelf().stream()
                         .filter(access -> qualifiedName(access).equals("java.lang.System.nanoTime"))
                         .forEach(access -> readers.add(access.getOriginOwner().getName()));

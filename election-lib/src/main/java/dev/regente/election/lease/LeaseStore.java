@@ -1,5 +1,6 @@
 package dev.regente.election.lease;
 
+import dev.regente.election.tcp.Address;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,6 +36,11 @@ public interface LeaseStore {
             Duration interval) {
         /** The usual interval: ten seconds. */
         public static final Duration INTERVAL = Duration.ofSeconds(10);
+
+        /** Throws {@link IllegalArgumentException} if the address is no {@code host:port}. */
+        public Settings {
+            address = address == null ? null : Address.parse(address).toString();
+        }
     }
 
     /**

@@ -8,7 +8,6 @@ import java.net.Proxy;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import javax.net.ssl.SSLSocketFactory;
 
 /**
  * How this process reaches an API server.
@@ -16,7 +15,7 @@ import javax.net.ssl.SSLSocketFactory;
  * @param server its URL, without a slash at the end
  * @param namespace that of the pod or the context
  */
-record Access(String server, String namespace, SSLSocketFactory tls, Proxy proxy, Tokens tokens) {
+record Access(String server, String namespace, Tls tls, Proxy proxy, Tokens tokens) {
     private static final int MAX_FILE_BYTES = 4 << 20;
 
     /** A source of bearer tokens. Thread-safe. */
@@ -43,7 +42,7 @@ record Access(String server, String namespace, SSLSocketFactory tls, Proxy proxy
             return new Access(
                     "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port,
                     new String(read(serviceAccount.resolve("namespace")), UTF_8).strip(),
-                    Tls.sockets(read(serviceAccount.resolve("ca.crt")), null, null),
+                    new Tls(() -> read(serviceAccount.resolve("ca.crt")), () -> null, () -> null),
                     Proxy.NO_PROXY,
                     tokens);
         } catch (IOException e) {

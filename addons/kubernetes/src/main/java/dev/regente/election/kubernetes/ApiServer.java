@@ -3,20 +3,22 @@ package dev.regente.election.kubernetes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.regente.election.loop.NanoClock;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.HttpURLConnection;
+import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.net.URI;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.HttpsURLConnection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends requests to an API server, and handles what any request can meet: an expired token, throttling and silence. It works on the
- * caller's thread alone, so a busy thread pool of the application cannot delay a renewal. Thread-safe.
+ * Sends requests to an API server, and handles what any request can meet: an expired token, throttling and silence. It uses no
+ * thread pool, so a busy application cannot delay a renewal. Thread-safe.
  */
 final class ApiServer {
     private static final int MAX_ANSWER_BYTES = 4 << 20;
@@ -28,7 +30,7 @@ final class ApiServer {
 
     private final Access access;
     /** Before this moment no request is sent, because the server has asked for a pause. */
-    private volatile long resumeNanos = NanoClock.nanos();
+    private volatile long resumeNanos = System.nanoTime();
 
     ApiServer(Access access) {
         this.access = access;
@@ -36,7 +38,7 @@ final class ApiServer {
 
     /** Returns any answer but 401 and 429. The JDK may send a request twice if a connection breaks, so each write has a condition. */
     Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
-        if (resumeNanos - NanoClock.nanos() > 0) {
+        if (resumeNanos - System.nanoTime() > 0) {
             throw throttled();
         }
         String token = access.tokens().get(false);
@@ -60,31 +62,62 @@ final class ApiServer {
                 + " Retry-After says; a FlowSchema can give Leases priority");
     }
 
+    /** One deadline covers the name's resolution, the connection, the request and the whole answer. */
     private Answer exchange(String method, String path, @Nullable JsonNode body, String token, int timeoutMillis)
             throws IOException {
         HttpURLConnection http = prepare(method, path, token, timeoutMillis);
+        Background<Answer> transfer = Background.start("request", () -> transfer(http, body));
         try {
-            if (body != null) {
-                http.setDoOutput(true);
-                http.setRequestProperty("Content-Type", "application/json");
-                try (OutputStream out = http.getOutputStream()) {
-                    out.write(body.toString().getBytes(UTF_8));
-                }
-            }
-            int status = http.getResponseCode();
-            if (status == TOO_MANY_REQUESTS) {
-                long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MOST_PAUSE_SECONDS));
-                resumeNanos = NanoClock.nanos() + TimeUnit.SECONDS.toNanos(seconds);
-            }
-            try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
-                return new Answer(status, Leases.parse(in == null ? new byte[0] : in.readNBytes(MAX_ANSWER_BYTES)));
-            }
-        } catch (SocketTimeoutException e) {
-            http.disconnect();
-            throw new IOException("timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms", e);
+            return transfer.await(timeoutMillis, SocketTimeoutException::new);
         } catch (IOException e) {
+            transfer.cancel(true);
+            Background.start(
+                    "disconnect", Executors.callable(http::disconnect)); // it waits for a read that is under way
+            throw new IOException(
+                    e instanceof SocketTimeoutException
+                            ? "timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms"
+                            : "no connection to " + access.server() + through() + ": " + e
+                                    + access.tls().problem(),
+                    e);
+        }
+    }
+
+    private String through() {
+        return access.proxy().address() instanceof InetSocketAddress proxy
+                ? " through the proxy " + proxy.getHostString() + ":" + proxy.getPort()
+                : "";
+    }
+
+    private Answer transfer(HttpURLConnection http, @Nullable JsonNode body) throws IOException {
+        if (body != null) {
+            http.setDoOutput(true);
+            http.setRequestProperty("Content-Type", "application/json");
+            try (OutputStream out = http.getOutputStream()) {
+                out.write(body.toString().getBytes(UTF_8));
+            }
+        }
+        requireCaller(http);
+        int status = http.getResponseCode();
+        if (status == TOO_MANY_REQUESTS) {
+            long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MOST_PAUSE_SECONDS));
+            resumeNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        }
+        ByteArrayOutputStream answer = new ByteArrayOutputStream();
+        try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {
+            byte[] part = new byte[4096];
+            for (int size; in != null && answer.size() < MAX_ANSWER_BYTES && (size = in.read(part)) >= 0; ) {
+                answer.write(part, 0, size);
+                requireCaller(http);
+            }
+        }
+        return new Answer(status, Leases.parse(answer.toByteArray()));
+    }
+
+    /** Ends a transfer for which nobody waits any more. */
+    private static void requireCaller(HttpURLConnection http) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
             http.disconnect();
-            throw new IOException("no connection to " + access.server() + ": " + e, e);
+            throw new SocketTimeoutException();
         }
     }
 
@@ -96,7 +129,7 @@ final class ApiServer {
         HttpURLConnection http =
                 (HttpURLConnection) URI.create(access.server() + path).toURL().openConnection(access.proxy());
         if (http instanceof HttpsURLConnection https) {
-            https.setSSLSocketFactory(access.tls());
+            https.setSSLSocketFactory(access.tls().sockets());
         }
         http.setRequestMethod(method);
         http.setConnectTimeout(timeoutMillis);

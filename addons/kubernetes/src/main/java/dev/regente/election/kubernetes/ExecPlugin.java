@@ -4,27 +4,44 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.OffsetDateTime;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
-/** Gets tokens from the program that a kubeconfig names, as those of EKS, GKE and AKS do. A token is kept until it expires or is refused. */
+/**
+ * Gets tokens from the program that a kubeconfig names, as those of EKS, GKE and AKS do. When half of a token's remaining time is over, the
+ * program runs again in the background; so a request waits for it only at the start, or when the token has expired or was refused.
+ */
 final class ExecPlugin implements Access.Tokens {
-    private static final int LIMIT_SECONDS = 30;
-    private static final int MAX_OUTPUT_BYTES = 64 * 1024;
+    private static final int LIMIT_MILLIS = 30_000;
+    private static final int MAX_OUTPUT_BYTES = 4 << 20;
 
     private final String name;
     private final ProcessBuilder program;
+    private final Callable<JsonNode> cluster;
+    private final ObjectNode request;
+    private final InstantSource clock;
+
+    // guarded by this
     private String token = "";
     private Instant expiry = Instant.MIN;
+    private Instant nextRun = Instant.MIN;
+    private @Nullable Background<String> running;
 
-    /** @param directory that of the kubeconfig */
-    ExecPlugin(JsonNode exec, Path directory) {
+    /**
+     * @param directory that of the kubeconfig
+     * @param cluster describes the cluster to a plugin with {@code provideClusterInfo}
+     */
+    ExecPlugin(JsonNode exec, Path directory, Callable<JsonNode> cluster, InstantSource clock) {
+        this.clock = clock;
+        this.cluster = exec.path("provideClusterInfo").asBoolean() ? cluster : () -> null;
         name = exec.path("command").asText();
         List<String> command = new ArrayList<>();
         command.add(
@@ -37,48 +54,90 @@ final class ExecPlugin implements Access.Tokens {
             program.environment()
                     .put(variable.path("name").asText(), variable.path("value").asText());
         }
-        ObjectNode request = Leases.JSON
+        request = Leases.JSON
                 .createObjectNode()
                 .put("apiVersion", exec.path("apiVersion").asText())
                 .put("kind", "ExecCredential");
-        request.putObject("spec").put("interactive", false);
-        program.environment().put("KUBERNETES_EXEC_INFO", request.toString());
     }
 
     @Override
-    public synchronized String get(boolean wasRefused) throws IOException {
-        if (wasRefused || !Instant.now().isBefore(expiry)) {
+    public String get(boolean wasRefused) throws IOException {
+        Background<String> awaited;
+        synchronized (this) {
+            Instant now = clock.instant();
+            boolean isUsable = !wasRefused && now.isBefore(expiry);
+            if (running == null && !(isUsable && now.isBefore(nextRun))) {
+                running = Background.start("credentials", this::renew);
+            }
+            if (isUsable) {
+                return token;
+            }
+            awaited = running;
+        }
+        return awaited.await(LIMIT_MILLIS, this::tooSlow);
+    }
+
+    private String renew() throws Exception {
+        try {
             JsonNode status = Leases.parse(run()).path("status");
             if (status.path("token").asText("").isEmpty()) {
                 throw new IOException("the exec plugin " + name + " printed no ExecCredential with a token");
             }
-            token = status.path("token").asText();
-            try {
-                expiry = OffsetDateTime.parse(status.path("expirationTimestamp").asText())
-                        .toInstant();
-            } catch (DateTimeParseException e) {
-                expiry = Instant.MAX;
+            synchronized (this) {
+                expiry = expiryIn(status);
+                token = status.path("token").asText();
+                return token;
+            }
+        } finally {
+            // also after a failure, and if the plugin has answered from its own cache
+            synchronized (this) {
+                Instant now = clock.instant();
+                nextRun = now.plus(Duration.ofSeconds((expiry.getEpochSecond() - now.getEpochSecond()) / 2));
+                running = null;
             }
         }
-        return token;
     }
 
-    private byte[] run() throws IOException {
+    private static Instant expiryIn(JsonNode status) {
+        try {
+            return OffsetDateTime.parse(status.path("expirationTimestamp").asText())
+                    .toInstant();
+        } catch (DateTimeParseException e) {
+            return Instant.MAX;
+        }
+    }
+
+    private byte[] run() throws Exception {
+        ObjectNode spec = request.putObject("spec").put("interactive", false);
+        JsonNode about = cluster.call();
+        if (about != null) {
+            spec.set("cluster", about);
+        }
+        program.environment().put("KUBERNETES_EXEC_INFO", request.toString());
         Process process = program.start();
-        try (InputStream output = process.getInputStream()) {
+        try {
             process.getOutputStream().close();
-            if (!process.waitFor(LIMIT_SECONDS, TimeUnit.SECONDS)) {
-                throw new IOException("the exec plugin " + name + " has not exited within " + LIMIT_SECONDS + " s");
+            return Background.start("plugin", () -> outputOf(process)).await(LIMIT_MILLIS, this::tooSlow);
+        } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.toHandle().destroyForcibly();
+        }
+    }
+
+    private IOException tooSlow() {
+        return new IOException("the exec plugin " + name + " has not exited within " + LIMIT_MILLIS / 1000 + " s");
+    }
+
+    private byte[] outputOf(Process process) throws IOException, InterruptedException {
+        try (InputStream in = process.getInputStream()) {
+            byte[] output = in.readNBytes(MAX_OUTPUT_BYTES + 1);
+            if (output.length > MAX_OUTPUT_BYTES) {
+                throw new IOException("the exec plugin " + name + " printed more than " + MAX_OUTPUT_BYTES + " bytes");
             }
-            if (process.exitValue() != 0) {
+            if (process.waitFor() != 0) {
                 throw new IOException("the exec plugin " + name + " exited with status " + process.exitValue());
             }
-            return output.readNBytes(MAX_OUTPUT_BYTES);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while the exec plugin " + name + " ran");
-        } finally {
-            process.destroyForcibly();
+            return output;
         }
     }
 }

@@ -1,17 +1,18 @@
 package dev.regente.election.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -49,14 +50,14 @@ final class Kubeconfig {
     private Kubeconfig() {}
 
     /** Reads files, of which one must exist. Throws {@link IllegalArgumentException} with a message that quotes no secret. */
-    static Access read(List<Path> paths) {
+    static Access read(List<Path> paths, Map<String, String> environment) {
         try {
             Kubeconfig config = new Kubeconfig();
             List<Path> existing = paths.stream().filter(Files::exists).toList();
             for (Path path : existing.isEmpty() ? paths : existing) {
                 config.files.add(new Part(parse(path), path.toAbsolutePath().getParent()));
             }
-            return config.access();
+            return config.access(environment);
         } catch (IOException e) {
             Object named = paths.size() == 1 ? paths.get(0) : paths;
             throw new IllegalArgumentException("the kubeconfig " + named + " cannot be used: " + e.getMessage(), e);
@@ -77,7 +78,7 @@ final class Kubeconfig {
         }
     }
 
-    private Access access() throws IOException {
+    private Access access(Map<String, String> environment) throws IOException {
         String current = files.stream()
                 .map(file -> file.text("current-context"))
                 .filter(name -> !name.isEmpty())
@@ -93,13 +94,15 @@ final class Kubeconfig {
         return new Access(
                 server,
                 context.text("namespace").isEmpty() ? "default" : context.text("namespace"),
-                Tls.sockets(
-                        cluster.content("certificate-authority"),
-                        user.content("client-certificate"),
-                        user.content("client-key")),
-                proxy(cluster),
+                new Tls(
+                        () -> cluster.content("certificate-authority"),
+                        () -> user.content("client-certificate"),
+                        () -> user.content("client-key")),
+                cluster.text("proxy-url").isEmpty()
+                        ? Proxies.of(URI.create(server), environment)
+                        : Proxies.at(url(cluster, "proxy-url", "http")),
                 // no token travels in plaintext; kubectl proxy needs none
-                server.startsWith("https:") ? tokens(user) : wasRefused -> "");
+                server.startsWith("https:") ? tokens(user, cluster) : wasRefused -> "");
     }
 
     private Part find(String kind, String name) throws IOException {
@@ -140,21 +143,29 @@ final class Kubeconfig {
                 "the " + key + " of its cluster is no URL like " + schemes.replace("?", "") + "://host:port");
     }
 
-    private static Proxy proxy(Part cluster) throws IOException {
-        if (cluster.text("proxy-url").isEmpty()) {
-            return Proxy.NO_PROXY;
-        }
-        URI url = url(cluster, "proxy-url", "http");
-        int port = url.getPort() < 0 ? 80 : url.getPort();
-        return new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(url.getHost(), port));
-    }
-
-    private static Access.Tokens tokens(Part user) {
+    private static Access.Tokens tokens(Part user, Part cluster) {
         if (!user.text("tokenFile").isEmpty()) {
             return Access.Tokens.inFile(user.directory().resolve(user.text("tokenFile")));
         }
         String token = user.text("token").strip();
         JsonNode exec = user.values().path("exec");
-        return token.isEmpty() && exec.isObject() ? new ExecPlugin(exec, user.directory()) : wasRefused -> token;
+        return token.isEmpty() && exec.isObject()
+                ? new ExecPlugin(exec, user.directory(), () -> clusterInfo(cluster), InstantSource.system())
+                : wasRefused -> token;
+    }
+
+    /** Returns the {@code spec.cluster} of an {@code ExecCredential}. */
+    private static JsonNode clusterInfo(Part cluster) throws IOException {
+        ObjectNode info = cluster.values().<ObjectNode>deepCopy().retain("server", "proxy-url", "disable-compression");
+        byte[] authorities = cluster.content("certificate-authority");
+        if (authorities != null) {
+            info.put("certificate-authority-data", Base64.getEncoder().encodeToString(authorities));
+        }
+        for (JsonNode extension : cluster.values().path("extensions")) {
+            if (extension.path("name").asText().equals("client.authentication.k8s.io/exec")) {
+                info.set("config", extension.get("extension"));
+            }
+        }
+        return info;
     }
 }

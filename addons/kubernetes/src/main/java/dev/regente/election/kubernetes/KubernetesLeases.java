@@ -2,13 +2,13 @@ package dev.regente.election.kubernetes;
 
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.tcp.Address;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +73,7 @@ public final class KubernetesLeases implements LeaseStore {
      * @throws IllegalArgumentException if the file cannot be used
      */
     public static KubernetesLeases fromKubeconfig(Path file) {
-        return of(Kubeconfig.read(List.of(file)));
+        return of(Kubeconfig.read(List.of(file), System.getenv()));
     }
 
     static KubernetesLeases find(Map<String, String> environment, Path serviceAccount, boolean prefersKubeconfig) {
@@ -83,7 +83,7 @@ public final class KubernetesLeases implements LeaseStore {
                 .map(Path::of)
                 .toList();
         if (!files.isEmpty() && (prefersKubeconfig || host.isEmpty())) {
-            return of(Kubeconfig.read(files));
+            return of(Kubeconfig.read(files, environment));
         }
         if (host.isEmpty()) {
             throw new IllegalArgumentException("this process is in no pod (KUBERNETES_SERVICE_HOST is not set):"
@@ -99,8 +99,9 @@ public final class KubernetesLeases implements LeaseStore {
 
     /** Sets the {@code host:port} at which other candidates reach this one, if that is not the pod's address and the port that it opens. */
     public KubernetesLeases reachableAt(String hostAndPort) {
-        return new KubernetesLeases(
-                server, namespace, Address.parse(hostAndPort).toString());
+        KubernetesLeases store = new KubernetesLeases(server, namespace, Objects.requireNonNull(hostAndPort));
+        store.settings(); // refuses a wrong address
+        return store;
     }
 
     /**

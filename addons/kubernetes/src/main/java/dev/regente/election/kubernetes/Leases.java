@@ -75,6 +75,17 @@ final class Leases {
                 + " times between a read and a write; does another program write it?");
     }
 
+    /** A quota, an admission webhook and a namespace that is being deleted answer 403 too; only the message tells them from RBAC. */
+    private String adviceFor(String refusal) {
+        if (refusal.contains("exceeded quota")) {
+            return "; raise that ResourceQuota: Regente needs one Lease for the cluster, one for each election and two for each job";
+        }
+        return refusal.matches(".*cannot \\w+ resource.*")
+                ? "; Regente needs a Role with get, create and update on leases in the namespace " + namespace
+                        + ", and a RoleBinding"
+                : "";
+    }
+
     private Lease leaseIn(ApiServer.Answer answer, String verb, String name) throws IOException {
         Lease lease = Lease.of(answer.body());
         if ((answer.status() == HTTP_OK || answer.status() == HTTP_CREATED) && lease != null) {
@@ -83,8 +94,7 @@ final class Leases {
         String said = answer.body().path("message").asText("the answer is not one of Kubernetes");
         said = said.substring(0, Math.min(said.length(), MAX_MESSAGE_CHARS)).replaceAll("\\p{Cntrl}", " ");
         if (answer.status() == HTTP_FORBIDDEN) {
-            throw new IOException("403 Forbidden: " + said + "; Regente needs a Role with get, create and update on"
-                    + " leases in the namespace " + namespace + ", and a RoleBinding");
+            throw new IOException("403 Forbidden: " + said + adviceFor(said));
         }
         throw new IOException(
                 "status " + answer.status() + " for " + verb + " of the Lease " + namespace + "/" + name + ": " + said);

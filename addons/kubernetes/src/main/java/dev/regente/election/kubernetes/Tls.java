@@ -24,22 +24,68 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
 
-/** Creates TLS sockets from the PEM files of a pod or a kubeconfig. */
+/** Creates TLS sockets from the PEM files of a pod or a kubeconfig, and follows their changes. Thread-safe. */
 final class Tls {
     private static final Pattern KEY =
             Pattern.compile("-----BEGIN (RSA |EC |)PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END");
     private static final char[] NO_PASSWORD = new char[0];
 
-    private Tls() {}
+    /** Reads PEM text; null if none is configured. */
+    @FunctionalInterface
+    interface Source {
+        byte @Nullable [] read() throws IOException;
+    }
+
+    private final Source authorities;
+    private final Source certificate;
+    private final Source key;
+
+    // guarded by this
+    private byte[][] contents;
+    private SSLSocketFactory sockets;
+
+    private volatile String problem = "";
 
     /**
-     * Returns a factory of sockets that verify the server.
+     * Reads the files for the first time.
      *
-     * @param authorities null for those of the JDK
-     * @param certificate that of the client, or null
+     * @param authorities without them, those of the JDK verify the server
+     * @param certificate that of the client
      */
-    static SSLSocketFactory sockets(byte @Nullable [] authorities, byte @Nullable [] certificate, byte @Nullable [] key)
-            throws IOException {
+    Tls(Source authorities, Source certificate, Source key) throws IOException {
+        this.authorities = authorities;
+        this.certificate = certificate;
+        this.key = key;
+        load();
+    }
+
+    /** Returns the factory for the present files. While they cannot be used, as in the middle of a rotation, returns the last one. */
+    synchronized SSLSocketFactory sockets() {
+        try {
+            load();
+            problem = "";
+        } catch (IOException | IllegalArgumentException e) {
+            problem = "; the earlier certificates are still in use, because " + e.getMessage();
+        }
+        return sockets;
+    }
+
+    /** Returns a clause for the message of a failed connection if the present files cannot be used; else nothing. */
+    String problem() {
+        return problem;
+    }
+
+    /** Keeps the factory while nothing has changed, because the JDK reuses a connection only with the same one. */
+    private void load() throws IOException {
+        byte[][] now = {authorities.read(), certificate.read(), key.read()};
+        if (!Arrays.deepEquals(now, contents)) {
+            sockets = create(now[0], now[1], now[2]);
+            contents = now;
+        }
+    }
+
+    private static SSLSocketFactory create(
+            byte @Nullable [] authorities, byte @Nullable [] certificate, byte @Nullable [] key) throws IOException {
         try {
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             KeyStore trusted = null;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
 import dev.regente.election.Safety;
+import dev.regente.election.lease.LeaseStore.Session;
 import dev.regente.kit.FaultProxy;
 import dev.regente.support.KubeApiServer;
 import dev.regente.support.Programs;
@@ -125,6 +126,32 @@ class AccessIT {
         assertThat(Files.readAllLines(directory.resolve("plugin.runs")))
                 .hasSize(2)
                 .allMatch(request -> request.contains("\"interactive\":false"));
+    }
+
+    @Test
+    void changedCertificatesAreReadWithoutARestart() throws Exception {
+        KubeApiServer server = server();
+        Path files = server.directory();
+        server.openssl("req -x509 -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256 -days 1 -subj /CN=other"
+                + " -keyout rotating.key -out rotating.crt");
+        Path trusted = Files.copy(files.resolve("rotating.crt"), files.resolve("trusted.crt"));
+        Path config = server.kubeconfig(
+                cluster, server.port(), "default", "client-certificate: rotating.crt, client-key: rotating.key");
+        Files.writeString(config, Files.readString(config).replace("ca.crt", "trusted.crt"));
+        Session session = KubernetesLeases.fromKubeconfig(config).open(cluster);
+        assertThatThrownBy(session::candidates).hasMessageContaining("SSLHandshakeException");
+
+        Files.writeString(trusted, "");
+        assertThatThrownBy(session::candidates).hasMessageContaining("the earlier certificates are still in use");
+        Files.write(trusted, Files.readAllBytes(files.resolve("ca.crt")));
+        assertThatThrownBy(session::candidates).hasMessageNotContaining("SSLHandshakeException");
+
+        server.openssl("req -new -nodes -newkey ec -pkeyopt ec_paramgen_curve:P-256"
+                + " -subj /CN=system:serviceaccount:default:orders -keyout rotating.key -out rotating.csr");
+        server.openssl("x509 -req -in rotating.csr -CA ca.crt -CAkey ca.key -set_serial 3 -days 1 -out rotating.crt");
+        assertThat(session.candidates()).isEmpty();
+        Files.delete(trusted);
+        assertThat(session.candidates()).as("in the middle of a rotation").isEmpty();
     }
 
     @Test

@@ -149,7 +149,8 @@ class FaultRunIT {
 
     private long highestStoredToken(String kind) throws Exception {
         Leases leases = new Leases(
-                new ApiServer(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")))), "default");
+                new ApiServer(Kubeconfig.read(List.of(server().directory().resolve("kubeconfig")), Map.of())),
+                "default");
         return leases.get(prefix + "-" + kind + ".regente.state")
                 .annotation("state")
                 .path("highestToken")

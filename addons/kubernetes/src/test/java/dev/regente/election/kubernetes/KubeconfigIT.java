@@ -59,6 +59,13 @@ class KubeconfigIT {
     }
 
     @Test
+    void wrongAddressIsRefusedAtOnce() throws IOException {
+        KubernetesLeases store = KubernetesLeases.fromKubeconfig(write("config", CONFIG));
+        assertThat(store.reachableAt("[::1]:7101").settings().address()).isEqualTo("[::1]:7101");
+        assertThatThrownBy(() -> store.reachableAt("pod")).hasMessageContaining("is not an address");
+    }
+
+    @Test
     void firstFileOfKubeconfigDecidesAndAPodComesFirstOnlyInCluster() throws IOException {
         Path first = write("first", "contexts: [{ name: x, context: { cluster: c, namespace: mine } }]");
         String files = String.join(
@@ -82,6 +89,8 @@ class KubeconfigIT {
             429 | {} | 429 Too Many Requests | 1
             409 | {} | 409 Conflict: the Lease shop/orders.regente.state changed 64 times | 128
             500 | {"message":"etcdserver: leader changed"} | status 500 for create of the Lease shop/orders.regente.state: etcdserver | 2
+            403 | {"message":"is forbidden: exceeded quota: q"} | exceeded quota: q; raise that ResourceQuota | 2
+            403 | {"message":"admission webhook denied the request"} | 403 Forbidden: admission webhook denied the request | 2
             201 | <html> | the answer is not one of Kubernetes | 2
             """)
     void failedWriteHasItsWords(int status, String body, String message, int writesOfTwoCalls) throws IOException {
@@ -110,7 +119,9 @@ class KubeconfigIT {
                             "http://127.0.0.1:" + server.getAddress().getPort()));
             Session session = KubernetesLeases.fromKubeconfig(file).open("orders");
             assertThatThrownBy(session::candidates).hasMessageContaining(message);
-            assertThatThrownBy(session::candidates).hasMessageContaining(message);
+            assertThatThrownBy(session::candidates)
+                    .hasMessageContaining(message)
+                    .hasMessageNotContaining("Role");
             assertThat(writes)
                     .as("no token in plaintext")
                     .hasSize(writesOfTwoCalls)

@@ -1,0 +1,42 @@
+package dev.regente.election.kubernetes;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/** Blocking work on a daemon thread of its own, so that its caller can stop waiting, and no thread pool can delay it. */
+final class Background<T> extends FutureTask<T> {
+    private Background(Callable<T> work) {
+        super(work);
+    }
+
+    static <T> Background<T> start(String name, Callable<T> work) {
+        Background<T> task = new Background<>(work);
+        Thread thread = new Thread(task, "regente-kubernetes-" + name);
+        thread.setDaemon(true);
+        thread.start();
+        return task;
+    }
+
+    /** Returns the result of the work, or throws its exception. If that takes too long, throws {@code timeout}, and the work goes on. */
+    T await(long millis, Supplier<IOException> timeout) throws IOException {
+        try {
+            return get(millis, TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw timeout.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("interrupted");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        }
+    }
+}
