@@ -2,6 +2,7 @@
  * Leader election among a few servers: start with {@link dev.regente.election.Election}. What is exported here is what
  * embedding code may use; all other packages are inside and change without notice.
  */
+@SuppressWarnings("module") // the starter is built later
 module dev.regente.election {
     requires org.slf4j;
     // each only for what is named after it: without it, the rest works
@@ -19,4 +20,7 @@ module dev.regente.election {
     exports dev.regente.election.observe;
     exports dev.regente.election.schedule;
     exports dev.regente.election.tls;
+    // the starter shares the queue of the log
+    exports dev.regente.election.loop to
+            dev.regente.election.spring;
 }

@@ -340,6 +340,19 @@ class ArchitectureTest {
                 .check(main);
     }
 
+    /** A logger of SLF4J would let a blocked appender stop the thread that calls it. */
+    @Test
+    void librariesLogOnlyThroughTheirOwnLog() {
+        noClasses()
+                .that(resideInAPackage("dev.regente.election.."))
+                .and()
+                .haveNameNotMatching("dev\\.regente\\.election\\.loop\\.Log(Queue)?")
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org\\.slf4j\\..*|java\\.util\\.logging\\..*|java\\.lang\\.System\\$Logger")
+                .check(main);
+    }
+
     /** A client may wait before it repeats a request: nothing else runs on that thread. */
     @Test
     void onlyClientsSleep() {

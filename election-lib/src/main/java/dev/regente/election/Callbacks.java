@@ -4,6 +4,7 @@ import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.Objection;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.members.MemberRights;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.ElectionMeter;
@@ -16,12 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The application's callbacks for one election. A builder fills them in; the election has a copy of its own. */
 final class Callbacks {
-    private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
+    private static final Log LOG = Log.of(Callbacks.class);
     private static final int MAX_TEXT = 300;
     private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);

@@ -2,6 +2,7 @@ package dev.regente.election;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Log;
 import dev.regente.election.members.MemberService;
 import dev.regente.election.members.StoredMembers;
 import dev.regente.election.protocol.Configuration;
@@ -14,12 +15,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Connects the members of an election with its network and attached kernels. On the loop, except for {@link #members}. */
 final class ElectionMembers implements MemberService.Host {
-    private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+    private static final Log LOG = Log.of(Election.class);
 
     private final ElectionRun election;
     private final List<Attachment<?>> attachments;

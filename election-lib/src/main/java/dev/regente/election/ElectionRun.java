@@ -11,6 +11,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.members.MemberService;
@@ -35,12 +36,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One election in one {@link Generation}: passes requests to its kernel, and the kernel's notices to the application. */
 final class ElectionRun implements KernelSetup.Listener {
-    private static final Logger LOG = LoggerFactory.getLogger(Election.class);
+    private static final Log LOG = Log.of(Election.class);
     /** How long the result of a leadership transfer waits for {@code onRevoked}. */
     private static final long REVOKED_MILLIS = 3_000;
 

@@ -3,6 +3,8 @@ package dev.regente.election;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LogQueue;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.runtime.CallbackThread;
@@ -16,8 +18,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The lifecycle of a node and its elections, behind {@link Election} and {@link ElectionNode}. Each start, and each recovery from a
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * too, because the threads of a generation call the application before its transition is complete.
  */
 final class Node {
-    private static final Logger LOG = LoggerFactory.getLogger(Node.class);
+    private static final Log LOG = Log.of(Node.class);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
     /** After this time in one callback, a node whose application has missed a change of the lead counts as dead. */
@@ -259,6 +259,7 @@ final class Node {
         beginStop();
         awaitStopped();
         awaitCallbacks();
+        LogQueue.SHARED.flush();
     }
 
     void close() {
@@ -295,7 +296,7 @@ final class Node {
 
     private void await(Future<?> end) {
         if (!isOnLoop() && !Waits.await(end, Waits.LIMIT_MILLIS)) {
-            LOG.error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
+            LOG.queued().error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
         }
     }
 

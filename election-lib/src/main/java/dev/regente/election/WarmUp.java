@@ -1,6 +1,7 @@
 package dev.regente.election;
 
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.tcp.LoopbackPorts;
@@ -16,8 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the JVM for the first real failover: three nodes in this process elect one leader after the other over loopback. They store
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * initialization fails can never be used again.
  */
 final class WarmUp {
-    private static final Logger LOG = LoggerFactory.getLogger(WarmUp.class);
+    private static final Log LOG = Log.of(WarmUp.class);
     private static final int NODES = 3;
     private static final Duration AUTOMATIC = Duration.ofMillis(150);
     /** The longest wait for the first leader, and of a caller in addition to the time that it gave. */

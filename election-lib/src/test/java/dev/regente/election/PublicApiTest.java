@@ -69,6 +69,7 @@ class PublicApiTest {
     private static SortedSet<String> exported() throws IOException {
         try (InputStream in = Files.newInputStream(MODULE.resolve("target/classes/module-info.class"))) {
             return ModuleDescriptor.read(in).exports().stream()
+                    .filter(export -> !export.isQualified())
                     .map(ModuleDescriptor.Exports::source)
                     .collect(Collectors.toCollection(TreeSet::new));
         }

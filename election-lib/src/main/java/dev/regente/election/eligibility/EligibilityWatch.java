@@ -2,6 +2,7 @@ package dev.regente.election.eligibility;
 
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.Timers;
 import java.time.Duration;
@@ -10,15 +11,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Calls one eligibility check periodically while it has followers, and notifies them when its answer changes. For the event
  * loop only; the check itself runs on another thread, and the loop does not wait for it.
  */
 public final class EligibilityWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(EligibilityWatch.class);
+    private static final Log LOG = Log.of(EligibilityWatch.class).queued();
     private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
 
     /** For a failure that cannot be described, mostly for lack of memory. */

@@ -3,6 +3,7 @@ package dev.regente.election.fencing;
 import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.files.JvmLock;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -14,8 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Guards files that several processes of one machine write. Only one of them at a time is inside {@link #call}, by locks of the
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * each other for ever.
  */
 public final class FileGuard implements FencingGuard {
-    private static final Logger LOG = LoggerFactory.getLogger(FileGuard.class);
+    private static final Log LOG = Log.of(FileGuard.class);
 
     private final Path file;
     private final Path lockFile;

@@ -1,5 +1,6 @@
 package dev.regente.election.files;
 
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -15,12 +16,10 @@ import java.nio.file.attribute.UserPrincipal;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Replaces files atomically and makes new names durable, if the system can do that. */
 public final class AtomicFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(AtomicFiles.class);
+    private static final Log LOG = Log.of(AtomicFiles.class);
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
     private static final int MAX_TRIES = 100;
     private static final long PAUSE_NANOS = 20_000_000;

@@ -1,16 +1,15 @@
 package dev.regente.election.files;
 
+import dev.regente.election.loop.Log;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.zip.CRC32C;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Complete reads and writes at a position of a file, and checksums. */
 public final class FileBytes {
-    private static final Logger LOG = LoggerFactory.getLogger(FileBytes.class);
+    private static final Log LOG = Log.of(FileBytes.class);
 
     private FileBytes() {}
 

@@ -1,5 +1,6 @@
 package dev.regente.election.files;
 
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -7,8 +8,6 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Locks of the operating system on open files. A lock ends when its channel is closed or the process ends. The caller must have the
@@ -31,7 +30,7 @@ public final class ProcessLock {
         }
     }
 
-    private static final Logger LOG = LoggerFactory.getLogger(ProcessLock.class);
+    private static final Log LOG = Log.of(ProcessLock.class);
 
     /**
      * Files that other code of this process has locked without a {@link JvmLock}, as older versions of this library do. They stay

@@ -1,19 +1,18 @@
 package dev.regente.election.jdbc;
 
+import dev.regente.election.loop.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection of the application's {@code DataSource}. It goes back with the settings that it came with, or is discarded. Used by one
  * thread.
  */
 public final class Borrowed implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Borrowed.class);
+    private static final Log LOG = Log.of(Borrowed.class).queued();
     /** Longer than the limit of a statement, so that the server has cancelled it before the socket is given up. */
     private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
 

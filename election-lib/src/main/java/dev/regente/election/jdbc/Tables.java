@@ -1,5 +1,6 @@
 package dev.regente.election.jdbc;
 
+import dev.regente.election.loop.Log;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,8 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The library's tables in one {@code DataSource}. Each is looked up once, in the schemas that the first connection had, and created only
@@ -25,7 +24,7 @@ public final class Tables {
     /** The most characters of a job's name in that table. */
     public static final int LONGEST_JOB_NAME = 100;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Tables.class);
+    private static final Log LOG = Log.of(Tables.class);
     private static final Map<Key, Tables> ALL = new ConcurrentHashMap<>();
 
     private final AtomicReference<@Nullable List<String>> searchPath = new AtomicReference<>();

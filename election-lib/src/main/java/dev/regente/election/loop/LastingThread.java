@@ -2,8 +2,6 @@ package dev.regente.election.loop;
 
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A daemon thread that nothing ends unnoticed: neither an exception nor an {@link Error} of its work, such as a full heap.
@@ -13,7 +11,7 @@ import org.slf4j.LoggerFactory;
  * an earlier call has begun. This class allocates nothing after its creation.
  */
 public final class LastingThread {
-    private static final Logger LOG = LoggerFactory.getLogger(LastingThread.class);
+    private static final Log LOG = Log.of(LastingThread.class);
     private static final long PAUSE_NANOS = 10_000_000L;
     /** With the pause after each, a line a minute. */
     private static final int FAILURES_PER_LINE = 6_000;
@@ -23,6 +21,12 @@ public final class LastingThread {
     public interface Step {
         /** Does the next part of the work. Returns false when all is done. */
         boolean next() throws Throwable;
+    }
+
+    private static final class Marked extends Thread {
+        Marked(Runnable work, String name) {
+            super(work, name);
+        }
     }
 
     private final Step step;
@@ -37,7 +41,7 @@ public final class LastingThread {
     public LastingThread(String name, Step step, Consumer<Throwable> onFailure) {
         this.step = step;
         this.onFailure = onFailure;
-        this.thread = new Thread(this::run, name);
+        this.thread = new Marked(this::run, name);
         thread.setDaemon(true);
     }
 
@@ -49,6 +53,11 @@ public final class LastingThread {
     /** Whether the caller runs on this thread. */
     public boolean isCurrent() {
         return Thread.currentThread() == thread;
+    }
+
+    /** Whether the caller runs on any thread of this class. */
+    static boolean isAnyCurrent() {
+        return Thread.currentThread() instanceof Marked;
     }
 
     /** Ends the pause of a step that waits with {@link LockSupport#park()}. Thread-safe, and allocates nothing. */

@@ -3,6 +3,7 @@ package dev.regente.election.members;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.members.MemberAnswer.Done;
 import dev.regente.election.members.MemberAnswer.Line;
@@ -28,15 +29,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers what operators ask about the members of the cluster. A change is asked for again and again: each time the leader takes the next
  * step if it can, and says what it waits for. So it can be interrupted, repeated, and continued by the next leader. On the loop.
  */
 public final class MemberService {
-    private static final Logger LOG = LoggerFactory.getLogger(MemberService.class);
+    private static final Log LOG = Log.of(MemberService.class);
     private static final String CONNECTED = "connected";
     /** How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them yet. */
     private static final long PATIENCE_NANOS = 3_000_000_000L;

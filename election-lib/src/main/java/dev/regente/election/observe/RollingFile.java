@@ -1,6 +1,7 @@
 package dev.regente.election.observe;
 
 import dev.regente.election.files.AtomicFiles;
+import dev.regente.election.loop.Log;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,15 +12,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A text file with a maximum size. A full file is renamed to {@code FILE.1}, that one to {@code FILE.2}, and so on; the oldest is
  * deleted. A failed write is logged once, and lines are dropped until a write succeeds. Not thread-safe.
  */
 final class RollingFile {
-    private static final Logger LOG = LoggerFactory.getLogger(RollingFile.class);
+    private static final Log LOG = Log.of(RollingFile.class);
     private static final int MAX_KEPT = 1000;
 
     private final Path file;

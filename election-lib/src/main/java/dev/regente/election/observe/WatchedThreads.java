@@ -1,15 +1,14 @@
 package dev.regente.election.observe;
 
 import dev.regente.election.loop.LastingThread;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import dev.regente.election.loop.Log;
 
 /**
  * The threads of the JDK's HTTP server. An {@link Error}, such as a full heap, ends the one that accepts requests for good. Health
  * checks then get no answer, so that a supervisor restarts the process; the log says why.
  */
 final class WatchedThreads extends ThreadGroup {
-    private static final Logger LOG = LoggerFactory.getLogger(WatchedThreads.class);
+    private static final Log LOG = Log.of(WatchedThreads.class);
 
     private final String node;
 

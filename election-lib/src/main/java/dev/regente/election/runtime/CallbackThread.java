@@ -2,6 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
 import java.util.Arrays;
@@ -10,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never the protocol.
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be queued and called. Thread-safe.
  */
 public final class CallbackThread {
-    private static final Logger LOG = LoggerFactory.getLogger(CallbackThread.class);
+    private static final Log LOG = Log.of(CallbackThread.class).queued();
 
     /** Enough for one failure that queues several callbacks for each election of a node ({@code BundleWriter.MAX_ELECTIONS}). */
     private static final int MAX_QUEUED = 262_144;

@@ -3,6 +3,7 @@ package dev.regente.election.runtime;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
 import java.util.ArrayList;
@@ -11,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes records on a thread of its own. Records that were queued while the disk was busy are written as one batch, with one fsync
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * full heap, fails the event loop: what was to be written is then unknown.
  */
 final class DiskThread {
-    private static final Logger LOG = LoggerFactory.getLogger(DiskThread.class);
+    private static final Log LOG = Log.of(DiskThread.class);
 
     /** With more queued writes than this, the disk counts as broken. */
     private static final int MAX_QUEUED = 1_000_000;

@@ -11,6 +11,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
@@ -22,21 +23,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Delivers events to one kernel and executes its effects: messages, timers and writes. Used on the event loop only, except for {@link
  * #request}.
  */
 public class KernelHost<M> implements Host<M>, Mesh.Receiver {
-    private static final Logger LOG = LoggerFactory.getLogger(KernelHost.class);
+    private static final Log LOG = Log.of(KernelHost.class);
     private static final int MAX_QUEUED_REQUESTS = 16_384;
 
     final RunningNode node;
     private final KernelSetup<M> setup;
     private final int channel;
-    private final Logger explanations;
+    private final Log explanations;
     private final Map<String, LoopTimer> timers = new HashMap<>();
     private final AtomicInteger queuedRequests = new AtomicInteger();
     private long tickets;
@@ -52,7 +51,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         this.node = node;
         this.setup = setup;
         this.channel = channel;
-        this.explanations = LoggerFactory.getLogger("dev.regente." + logName);
+        this.explanations = Log.of("dev.regente." + logName);
     }
 
     KernelSetup<M> setup() {

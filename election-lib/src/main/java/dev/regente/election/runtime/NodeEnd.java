@@ -1,17 +1,16 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends a node: gracefully, after a broken invariant, or after a failure such as a full heap. Used on the event loop only. Each method
  * may fail for lack of memory, and continues its work when it is called again.
  */
 final class NodeEnd {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeEnd.class);
+    private static final Log LOG = Log.of(NodeEnd.class);
 
     /** A node that has failed is closed, and another one started, when there was this much free memory several times in a row. */
     private static final int MEMORY_PROBE_BYTES = 512 * 1024;

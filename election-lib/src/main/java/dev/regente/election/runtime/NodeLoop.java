@@ -6,6 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.runtime.Membership;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Timers;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.protocol.ElectionMessage;
@@ -23,8 +24,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The threads of one generation of a node: its kernels and the network on one event loop, the disk and the lease store on a thread
@@ -41,7 +40,7 @@ public final class NodeLoop {
      */
     public static final long LINGER_NANOS = 20_000_000L;
 
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLoop.class);
+    private static final Log LOG = Log.of(NodeLoop.class);
     private static final long QUERY_MILLIS = 1_000;
 
     /**

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.ClockWatch;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
@@ -14,13 +15,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Watches the clocks and the leaders of a node, and logs them. Used on the event loop only, except for {@link #compareClocks}. */
 final class NodeWatch implements LeaderLog.View {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeWatch.class);
-    private static final Logger LEADER = LoggerFactory.getLogger("dev.regente.election.leader");
+    private static final Log LOG = Log.of(NodeWatch.class);
+    private static final Log LEADER = Log.of("dev.regente.election.leader");
     /** Leader changes are logged this much later: writing a line can take as long as an election, which is over by then. */
     private static final long LOG_AFTER_NANOS = 50_000_000L;
 

@@ -1,5 +1,6 @@
 package dev.regente.election.schedule;
 
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -7,8 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps runs of periodic work without slots apart, as a {@link ScheduledJob} does for its own: a new leader waits for the run that the old
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * <p>It is no fence: a node that is {@linkplain #silenceLimit silent} for too long counts as dead. Thread-safe.
  */
 public final class JobLock {
-    private static final Logger LOG = LoggerFactory.getLogger(JobLock.class);
+    private static final Log LOG = Log.of(JobLock.class);
     private static final long BETWEEN_LOOKS_MILLIS = 500;
 
     private final String name;

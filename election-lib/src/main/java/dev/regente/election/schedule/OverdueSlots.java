@@ -1,5 +1,6 @@
 package dev.regente.election.schedule;
 
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -7,15 +8,13 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts the slots of a job that nobody takes, on a node that does not lead. The leader may be an instance without this job, which cannot
  * know of it. Reads the store once at the start, and then only when a slot should have been taken. Used by one thread at a time.
  */
 final class OverdueSlots {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+    private static final Log LOG = Log.of(ScheduledJob.class);
     /** Longer than a failover with the default lease. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 

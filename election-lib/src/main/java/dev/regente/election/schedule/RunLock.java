@@ -1,6 +1,7 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
@@ -11,8 +12,6 @@ import java.time.Instant;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps two runs of a job apart, whoever leads. The node that runs holds a row of the store, and changes it again and again; another
@@ -22,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * a count of heartbeats in the lowest bits, and it is done when it is released. Used by one thread at a time.
  */
 final class RunLock {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+    private static final Log LOG = Log.of(ScheduledJob.class);
     private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
     private static final int HEARTBEATS_PER_LIMIT = 6;
     /** One look at the row counts for at most this part of the limit: the store may have been away since the look before. */
@@ -179,7 +178,7 @@ final class RunLock {
                 slots.replace(row, stored, nextAfter(stored));
             }
         } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
-            LOG.debug("{}: a heartbeat of its run failed", job, e);
+            LOG.queued().debug("{}: a heartbeat of its run failed", job, e);
         }
         return true;
     }

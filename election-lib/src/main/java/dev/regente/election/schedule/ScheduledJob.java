@@ -5,6 +5,7 @@ import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
 import java.sql.Connection;
@@ -19,8 +20,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A job that runs once for each slot of a schedule, on the leader. Every node creates the same job, and calls {@link #runDue} about
@@ -46,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+    private static final Log LOG = Log.of(ScheduledJob.class);
     /** So many larger tokens in a row show that tokens began anew. One is usual just after this node was replaced. */
     private static final int MOST_REFUSALS = 3;
 

@@ -1,16 +1,15 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.loop.Log;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The time for a job: that of this node, or that of the cluster if this node's clock is wrong. */
 final class SlotClock {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+    private static final Log LOG = Log.of(ScheduledJob.class);
     /** More than messages between the nodes can explain. */
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 

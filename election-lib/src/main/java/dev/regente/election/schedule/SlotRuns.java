@@ -1,5 +1,6 @@
 package dev.regente.election.schedule;
 
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.schedule.ScheduledJob.TransactionWork;
 import dev.regente.election.schedule.ScheduledJob.Work;
@@ -11,12 +12,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Takes slots of a job and does their work, and remembers what the store has not acknowledged. Used by one thread at a time. */
 final class SlotRuns {
-    private static final Logger LOG = LoggerFactory.getLogger(ScheduledJob.class);
+    private static final Log LOG = Log.of(ScheduledJob.class);
 
     private final String name;
     private final SlotStore slots;

@@ -2,6 +2,7 @@ package dev.regente.election.storage;
 
 import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.files.FileBytes;
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Recognises a data directory that was copied: restored from a backup, moved to another disk, or taken back with its virtual
@@ -38,7 +37,7 @@ final class DiskMarks {
     /** Names the file with the generation id, for systems that show it elsewhere. */
     static final String GENERATION_PROPERTY = "regente.generationFile";
 
-    private static final Logger LOG = LoggerFactory.getLogger(DiskMarks.class);
+    private static final Log LOG = Log.of(DiskMarks.class);
     private static final String FORMAT = "regente-marks 1";
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";
     private static final int MAX_BYTES = 4096;

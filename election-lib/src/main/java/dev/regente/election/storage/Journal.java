@@ -4,6 +4,7 @@ import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.kernel.ValueCodec;
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,8 +13,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A write-ahead log: keeps all its records in order. It is written in batches, each made durable by one fsync before the next.
@@ -25,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * the old file by an atomic rename.
  */
 public final class Journal implements Store {
-    private static final Logger LOG = LoggerFactory.getLogger(Journal.class);
+    private static final Log LOG = Log.of(Journal.class);
 
     /** The file is preallocated in steps of this many bytes. */
     static final int STEP = 256 * 1024;

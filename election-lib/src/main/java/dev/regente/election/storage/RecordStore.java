@@ -3,6 +3,7 @@ package dev.regente.election.storage;
 import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.kernel.ValueCodec;
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -12,8 +13,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A store that keeps only its last record: two slots in separate 4 KiB blocks, written in turn.
@@ -23,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * slot still has the previous one. If both slots are damaged, the store is refused.
  */
 public final class RecordStore implements Store {
-    private static final Logger LOG = LoggerFactory.getLogger(RecordStore.class);
+    private static final Log LOG = Log.of(RecordStore.class);
 
     static final int BLOCK = 4096;
     static final int MAGIC = 0x52475331; // "RGS1" in ASCII

@@ -1,5 +1,6 @@
 package dev.regente.election.tcp;
 
+import dev.regente.election.loop.Log;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.Credentials;
@@ -7,15 +8,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The current keys or certificates of this node. Reads the files again when they change; if the new ones cannot be used, it logs
  * why and keeps the old ones. Used on the event loop only, except for {@link #load}.
  */
 final class Keyring {
-    private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
+    private static final Log LOG = Log.of(Mesh.class);
     private static final int TICKS_BETWEEN_CHECKS = 2;
 
     private final Mesh mesh;

@@ -3,6 +3,7 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.Credentials;
@@ -27,8 +28,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The connections of a node: one with each peer, dialled by the node with the higher id. Both sides first send a greeting. A
@@ -38,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
  */
 public final class Mesh {
-    private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
+    private static final Log LOG = Log.of(Mesh.class);
     private static final int MAX_SILENT_TICKS = 10;
 
     /** The result of a comparison of a peer's disk with the known one. */

@@ -1,19 +1,18 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.Log;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs each warning once: a peer that retries four times a second must not fill the log. Used on the event loop only. */
 final class Warnings {
     /** The source of warnings about unknown callers. */
     static final String UNKNOWN_CALLERS = "strangers";
 
-    private static final Logger LOG = LoggerFactory.getLogger(Mesh.class);
+    private static final Log LOG = Log.of(Mesh.class);
     private static final int MAX_REMEMBERED = 64;
 
     private final String self;

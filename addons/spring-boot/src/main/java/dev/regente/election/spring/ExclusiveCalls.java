@@ -1,15 +1,14 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.JobLock;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps the scheduler's calls of a method without slots, such as one with {@code fixedDelay}, from running beside an old leader's. */
 final class ExclusiveCalls {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class);
     /** The class of SQL states for a missing table or a missing right. */
     private static final String NO_ACCESS = "42";
 

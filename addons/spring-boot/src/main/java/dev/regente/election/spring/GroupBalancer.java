@@ -4,6 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
@@ -18,8 +19,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Spreads job groups over the instances. The <em>load</em> of an instance is the number of groups that it leads, the main one included.
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * <p>The row is a {@link Slot}, so that tables need no new column: its time is the load, and a claim is not done and has a random token.
  */
 final class GroupBalancer {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class).queued();
     /** A claim that has been read this often is ignored: its instance may have died. */
     private static final int READS_OF_CLAIM = 4;
 

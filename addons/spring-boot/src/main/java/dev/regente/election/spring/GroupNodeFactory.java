@@ -5,14 +5,13 @@ import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.loop.Log;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 
@@ -21,7 +20,7 @@ import org.springframework.core.env.Environment;
  * ones, and it opens no port: groups need no change of a firewall, and work beside instances that know nothing of them.
  */
 final class GroupNodeFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class);
     /** The lease of a majority is too short for a database. */
     private static final Duration LEAST_LEASE_BESIDE_MAJORITY = Duration.ofSeconds(3);
 

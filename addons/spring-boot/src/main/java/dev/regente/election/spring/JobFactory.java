@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
@@ -13,8 +14,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -22,7 +21,7 @@ import org.springframework.util.StringValueResolver;
 
 /** Creates the jobs of {@link LeaderOnly} methods that have a schedule with fixed times, and gives each a name of its own. */
 final class JobFactory {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class);
 
     private final Supplier<@Nullable SlotStore> stores;
     private final StringValueResolver properties;

@@ -4,17 +4,16 @@ import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.loop.Log;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The {@link LeaderOnly} work that has one leader. Before this node gives up that leadership, none begins, and what runs ends. */
 final class JobGroup {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class).queued();
     /** Work that ends in this time is not worth a line in the log. */
     private static final Duration SHORT = Duration.ofMillis(200);
 

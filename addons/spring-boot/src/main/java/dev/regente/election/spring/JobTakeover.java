@@ -3,6 +3,7 @@ package dev.regente.election.spring;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
@@ -11,8 +12,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves a job into its group. During that deployment two elections have a leader for the job, and their tokens cannot be compared. Both
@@ -21,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * decrease. Used by one thread at a time.
  */
 final class JobTakeover {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class);
     private static final Duration LATE = Duration.ofSeconds(1);
     /** After this time an open slot may have been interrupted. If its run goes on, the job's lock makes the next one wait. */
     private static final Duration LONG_RUN = Duration.ofMinutes(1);

@@ -1,9 +1,8 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.loop.Log;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
@@ -13,7 +12,7 @@ import org.springframework.context.SmartLifecycle;
  * neither the election nor the stop of other components. Used by one thread at a time.
  */
 final class LeaderOnlyComponent {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class).queued();
 
     private final String name;
     private final Lifecycle bean;

@@ -5,6 +5,7 @@ import dev.regente.election.Eligibility;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Safety;
+import dev.regente.election.loop.Log;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,8 +15,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
@@ -28,7 +27,7 @@ import org.springframework.context.SmartLifecycle;
 final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     static final String BEAN_NAME = "regenteComponents";
 
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class).queued();
     /** Not every election announces its changes: a fake one in a test does not. */
     private static final Duration POLL = Duration.ofMillis(100);
 

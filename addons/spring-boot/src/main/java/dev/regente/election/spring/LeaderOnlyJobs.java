@@ -4,6 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
+import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.ScheduledJob;
 import java.lang.reflect.Method;
@@ -18,8 +19,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -32,7 +31,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * those that run have ended.
  */
 final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
-    private static final Logger LOG = LoggerFactory.getLogger(LeaderOnly.class);
+    private static final Log LOG = Log.of(LeaderOnly.class);
 
     private final JobGroups groups;
     private final JobListener listener;

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.kernel.HolderIdentity;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.SharedKeys;
@@ -19,15 +20,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This process in a lease store's list of candidates. While it cannot be a candidate beside the others, it is not listed and only follows
  * their leader. Methods block for as long as the store does. Used by one thread at a time.
  */
 public final class Membership {
-    private static final Logger LOG = LoggerFactory.getLogger(Membership.class);
+    private static final Log LOG = Log.of(Membership.class);
     private static final int MOST_CANDIDATES = 64;
     private static final int INTERVALS_UNTIL_DEAD = 6;
     private static final int SECRET_BYTES = 32;

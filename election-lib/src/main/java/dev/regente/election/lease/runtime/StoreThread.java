@@ -7,6 +7,7 @@ import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
@@ -24,15 +25,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Carries out the requests of kernels to the lease store, on a thread of its own: a store may need long, or a pool may have no free
  * connection. Requests that were queued meanwhile form a batch. From time to time it renews this candidate, and lists the others.
  */
 public final class StoreThread {
-    private static final Logger LOG = LoggerFactory.getLogger(StoreThread.class);
+    private static final Log LOG = Log.of(StoreThread.class);
 
     /** Further requests are dropped: the kernels send them again. */
     private static final int MAX_QUEUED = 100_000;

@@ -1,0 +1,91 @@
+package dev.regente.election.loop;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.FormattingTuple;
+import org.slf4j.helpers.MessageFormatter;
+import org.slf4j.spi.LocationAwareLogger;
+
+/**
+ * A logger for which the threads of a node never wait, because an appender may block, for instance on a full pipe. The lines of a
+ * {@link LastingThread} are formatted at the call and pass through the {@link LogQueue}. Other threads, such as those of starts and
+ * jobs, log directly, so that their lines keep the thread's name and context. Arguments are those of SLF4J. Thread-safe.
+ */
+public final class Log {
+    private final Logger logger;
+    private final boolean isAlwaysQueued;
+
+    Log(Logger logger, boolean isAlwaysQueued) {
+        this.logger = logger;
+        this.isAlwaysQueued = isAlwaysQueued;
+    }
+
+    /** Returns the log with the name of this class. */
+    public static Log of(Class<?> type) {
+        return of(type.getName());
+    }
+
+    /** Returns the log with this name. */
+    public static Log of(String name) {
+        return new Log(LoggerFactory.getLogger(name), false);
+    }
+
+    /** Returns the same log for code that must not wait on any thread, such as {@code close()}. */
+    public Log queued() {
+        return new Log(logger, true);
+    }
+
+    public boolean isDebugEnabled() {
+        return logger.isDebugEnabled();
+    }
+
+    public void debug(String format, Object... arguments) {
+        if (logger.isDebugEnabled()) {
+            log(LocationAwareLogger.DEBUG_INT, format, arguments);
+        }
+    }
+
+    public void info(String format, Object... arguments) {
+        if (logger.isInfoEnabled()) {
+            log(LocationAwareLogger.INFO_INT, format, arguments);
+        }
+    }
+
+    public void warn(String format, Object... arguments) {
+        if (logger.isWarnEnabled()) {
+            log(LocationAwareLogger.WARN_INT, format, arguments);
+        }
+    }
+
+    public void error(String format, Object... arguments) {
+        if (logger.isErrorEnabled()) {
+            log(LocationAwareLogger.ERROR_INT, format, arguments);
+        }
+    }
+
+    private void log(int level, String format, Object[] arguments) {
+        FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
+        String text = line.getMessage();
+        Throwable cause = line.getThrowable();
+        if (isAlwaysQueued || LastingThread.isAnyCurrent()) {
+            LogQueue.SHARED.add(() -> write(level, text, cause));
+        } else {
+            write(level, text, cause);
+        }
+    }
+
+    /** Uses only what SLF4J 1.7 has too: an application's build may choose that version. */
+    private void write(int level, String text, Throwable cause) {
+        if (logger instanceof LocationAwareLogger located) {
+            // a pattern with the class or line of a direct call shows the caller of this class
+            located.log(null, Log.class.getName(), level, text, null, cause);
+            return;
+        }
+        switch (level) {
+            case LocationAwareLogger.DEBUG_INT -> logger.debug(text, cause);
+            case LocationAwareLogger.INFO_INT -> logger.info(text, cause);
+            case LocationAwareLogger.WARN_INT -> logger.warn(text, cause);
+            default -> logger.error(text, cause);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package dev.regente.election.loop;
+
+import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongConsumer;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes log lines in order, on a thread that exists only while lines wait. A full queue drops new lines, and reports their number at
+ * the place of the gap. A JVM that exits waits for the queue as {@link #flush} does. Thread-safe.
+ */
+public final class LogQueue {
+    /** The queue of this process. */
+    public static final LogQueue SHARED = new LogQueue(4_096, count -> LoggerFactory.getLogger(LogQueue.class)
+            .warn("{} lines were dropped here, because the log was blocked or too slow", count));
+
+    private static final long FLUSH_MILLIS = 1_000;
+    private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** Running it reports the gap after it: a lambda for that would need memory on the writer's thread. */
+    private final class Line implements Runnable {
+        private final Runnable write;
+        private final CompletableFuture<Void> written = new CompletableFuture<>();
+        private long droppedAfter;
+
+        Line(Runnable write) {
+            this.write = write;
+        }
+
+        @Override
+        public void run() {
+            reportDropped.accept(droppedAfter);
+        }
+    }
+
+    private final int capacity;
+    private final LongConsumer reportDropped;
+
+    // guarded by the monitor, which is never held while a line is written
+    /** The first line is the one that is being written. */
+    private final ArrayDeque<Line> lines = new ArrayDeque<>();
+
+    private boolean hasWriter;
+    private long lineBeganNanos;
+
+    /** @param capacity 2 or more */
+    LogQueue(int capacity, LongConsumer reportDropped) {
+        this.capacity = capacity;
+        this.reportDropped = reportDropped;
+    }
+
+    /** Queues the writing of one line, or drops it. Does not block. */
+    public synchronized void add(Runnable write) {
+        if (lines.size() < capacity) {
+            lines.add(new Line(write));
+        } else {
+            lines.getLast().droppedAfter++;
+        }
+        if (!hasWriter) {
+            startWriter();
+        }
+    }
+
+    private void startWriter() {
+        // registered only while lines wait, because a lasting hook would keep the classes of an undeployed application
+        Thread atExit = new Thread(this::flush, "regente-log-flush");
+        Runnable register = () -> Runtime.getRuntime().addShutdownHook(atExit);
+        Runnable unregister = () -> Runtime.getRuntime().removeShutdownHook(atExit);
+        lineBeganNanos = NanoClock.nanos();
+        hasWriter = attempt(0, () -> Waits.inBackground("regente-log", () -> writeAll(unregister)));
+        if (hasWriter) {
+            attempt(0, register);
+        }
+    }
+
+    private void writeAll(Runnable atEnd) {
+        for (Line line = next(false); line != null; line = next(true)) {
+            attempt(NO_MEMORY_NANOS, line.write);
+            if (line.droppedAfter > 0) {
+                attempt(NO_MEMORY_NANOS, line);
+            }
+            line.written.complete(null);
+        }
+        attempt(0, atEnd);
+    }
+
+    /** Returns the line to write, or null if the writer is to end. */
+    private synchronized Line next(boolean isFirstWritten) {
+        if (isFirstWritten) {
+            lines.remove();
+        }
+        lineBeganNanos = NanoClock.nanos();
+        hasWriter = !lines.isEmpty();
+        return lines.peek();
+    }
+
+    /** Returns false after a failure, which cannot be logged: of an appender, of a thread's start, or of a hook while the JVM exits. */
+    private static boolean attempt(long noMemoryNanos, Runnable task) {
+        try {
+            LastingThread.insist(noMemoryNanos, task);
+            return true;
+        } catch (Throwable e) {
+            return false;
+        }
+    }
+
+    /**
+     * Waits for the lines that are queued now, for at most a second. The time for which the log has been blocked counts too, so that
+     * many calls do not add up. A thread of a node does not wait.
+     */
+    public void flush() {
+        Line last;
+        long blockedMillis;
+        synchronized (this) {
+            last = lines.peekLast();
+            blockedMillis = TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos() - lineBeganNanos);
+        }
+        if (last != null && !LastingThread.isAnyCurrent()) {
+            Waits.await(last.written, FLUSH_MILLIS - blockedMillis);
+        }
+    }
+}
