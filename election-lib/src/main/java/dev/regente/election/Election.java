@@ -140,6 +140,9 @@ public final class Election implements LeaderElection, AutoCloseable {
      */
     public CompletableFuture<HandOffResult> handOff(int target) {
         NodeId to = target == 0 ? null : NodeId.of(target);
+        if (participant.last == null && state.hasLeft()) {
+            return CompletableFuture.completedFuture(new HandOffResult(false, to, "stopped"));
+        }
         return config().safety() == Safety.CLASSIC
                 ? CompletableFuture.completedFuture(new HandOffResult(false, to, "no-hand-off-at-classic"))
                 : participant.run().handOff(to);

@@ -97,7 +97,7 @@ public final class ElectionControl {
     public boolean request(ElectionRequest request) {
         // checked here, because an exception on the loop would stop the node
         Objects.requireNonNull(request, "request");
-        return participant.run().request(request);
+        return !participant.state.hasLeft() && participant.run().request(request);
     }
 
     /** @deprecated use {@link Attachment#request(Ask)} */

@@ -158,9 +158,9 @@ final class ElectionRun implements KernelSetup.Listener {
         host.requestNow(ask);
     }
 
-    /** Queues a request. Returns false if the election has ended. */
+    /** Queues a request. Returns false if the node has ended. */
     boolean request(ElectionRequest request) {
-        return !state.hasLeft() && host.request(() -> translate(request));
+        return host.request(() -> translate(request));
     }
 
     /** On the loop. */

@@ -3,6 +3,7 @@ package dev.regente.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.concurrent.CyclicBarrier;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +19,11 @@ class ClosedBeforeStartIT {
         election.close();
         assertThatThrownBy(election::start).hasMessage("this election was closed: build a new one");
         assertThat(election.explain().toString()).isEqualTo("stopped, reason=closed");
+
+        assertThat(election.handOff(2).join().reason()).isEqualTo("stopped");
+        assertThat(election.control().request(new ElectionRequest.StepDown(Duration.ZERO, "asked")))
+                .isFalse();
+        election.stepDown(Duration.ZERO);
 
         ElectionNode node = singleNode().buildNode();
         node.close();

@@ -547,7 +547,7 @@ class ElectionIT {
         start(1);
         assertThatThrownBy(() -> nodeBuilder(1).build().start())
                 .isInstanceOf(ElectionStartException.class)
-                .hasMessageContaining("is in use by another process");
+                .hasMessageContaining("is in use by another election of this process");
         assertThatThrownBy(() ->
                         nodeBuilder(1).data(directory.resolve("other")).build().start())
                 .isInstanceOf(ElectionStartException.class)

@@ -81,8 +81,9 @@ final class OverdueSlots {
             int overdue = late == 0 || runLock.isHeldByOther() ? 0 : late;
             if (overdue > 0 && count == 0) {
                 LOG.warn(
-                        "{}: no node has run the slot {}, and this one does not lead. Does the leader have this job, with"
-                                + " the same schedule? Instances with different jobs need job groups or other cluster names",
+                        "{}: no node has run the slot {}, and this one does not lead. Either the leader's scheduler is busy"
+                                + " with other jobs, and needs more threads; or the leader lacks this job, or has another schedule."
+                                + " Instances with different jobs need job groups or other cluster names",
                         job,
                         next);
             }

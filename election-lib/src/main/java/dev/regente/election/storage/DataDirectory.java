@@ -61,7 +61,10 @@ public final class DataDirectory implements AutoCloseable {
             throw new StorageException("cannot make the data directory " + directory, e);
         }
         if (!jvmLock.tryLock()) {
-            throw inUse(directory);
+            throw new StorageException(
+                    "the data directory " + directory + " is in use by another election of this process:"
+                            + " close that one, or give this node a directory of its own",
+                    true);
         }
         FileChannel lockFile = null;
         DataDirectory opened = null;

@@ -62,12 +62,12 @@ class DataDirectoryIT {
             assertThatThrownBy(() -> open(directory)).isInstanceOf(StorageException.class);
             assertThatThrownBy(() -> openFrom(application))
                     .cause()
-                    .hasMessageContaining("is in use by another process");
+                    .hasMessageContaining("is in use by another election of this process");
             assertThat(openInOtherProcess()).contains("is in use by another process");
             Files.delete(directory.resolve("lock"));
             assertThatThrownBy(() -> openFrom(application))
                     .cause()
-                    .hasMessageContaining("is in use by another process");
+                    .hasMessageContaining("is in use by another election of this process");
             assertThat(openInOtherProcess()).contains("is in use by another process");
             store.append(List.of(Value.of(1)));
         }

@@ -76,7 +76,7 @@ class DataDirectoryTest {
             assertThat(first.identity()).isPositive();
             assertThatThrownBy(this::open)
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("is in use by another process");
+                    .hasMessageContaining("is in use by another election of this process");
         }
         open().close();
     }
@@ -89,7 +89,7 @@ class DataDirectoryTest {
         try (DataDirectory directory = DataDirectory.open(link, "orders", NodeId.of(1));
                 RecordStore store = directory.records("election")) {
             assertThat(store.takeRestored()).containsExactly(Value.of(1));
-            assertThatThrownBy(this::open).hasMessageContaining("is in use by another process");
+            assertThatThrownBy(this::open).hasMessageContaining("is in use by another election of this process");
         }
     }
 
