@@ -4,6 +4,7 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.loop.Durations;
+import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.runtime.CallbackThread;
@@ -52,6 +53,9 @@ final class ElectionState {
     // on the callback thread
     /** The lead whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
     private volatile @Nullable Lead toldLead;
+
+    /** Fires when the lease of {@link #toldLead} may have run out. */
+    private LoopTimer leaseEnd;
 
     private boolean owesRevokedEvent;
 
@@ -102,6 +106,9 @@ final class ElectionState {
     /** Takes part in a new generation, whose loop has not started. */
     void join(NodeId number, CallbackThread callbackThread) {
         self = number;
+        if (thread == null) {
+            leaseEnd = callbackThread.timer(this::watchLease);
+        }
         thread = callbackThread;
         ownLead = null;
         leadership = NOBODY;
@@ -110,13 +117,14 @@ final class ElectionState {
         leftReason = null;
     }
 
-    /** Ends the lead and all waits at once, without the event loop, which the application may have blocked. */
+    /** Ends the lead and all waits at once, and queues {@code onRevoked}: all without the event loop, which the application may have blocked. */
     void leave(String reason) {
         synchronized (changed) {
             leftReason = leftReason == null ? reason : leftReason;
             Own current = ownLead;
             if (current != null) {
                 current.lead().end();
+                thread.add("onRevoked", revocation(current.lead(), RevokeReason.CLOSED));
             }
             changed.notifyAll();
         }
@@ -218,7 +226,11 @@ final class ElectionState {
         callbacks.metrics.elected(token);
         call("onElected", counted("onElected", () -> {
             toldLead = lead;
-            callbacks.callElected(lead, giveUp);
+            try {
+                callbacks.callElected(lead, giveUp);
+            } finally {
+                leaseEnd.start(0);
+            }
         }));
         // after the call, which may find no memory: onRevoked must follow it exactly if it was queued
         announcedLead = lead;
@@ -232,13 +244,14 @@ final class ElectionState {
             return;
         }
         ended.end();
-        callbacks.metrics.revoked(reason, nanos - announcedNanos);
         if (ownLead != null && ownLead.lead() == ended) {
             ownLead = null;
         }
         thread.add("onRevoked", revocation(ended, reason));
         announcedLead = null;
         revokeAfterFailure = null;
+        // last, because the application's metrics may block
+        callbacks.metrics.revoked(reason, nanos - announcedNanos);
     }
 
     private void leaderChanged(ElectionNotice.LeaderChanged change, ElectionEvent event) {
@@ -338,15 +351,34 @@ final class ElectionState {
         };
     }
 
+    /**
+     * Queues {@code onRevoked} when the lease has run out, because the event loop may be blocked. The loop reports an earlier end, whose
+     * reason it alone knows. On the callback thread.
+     */
+    private void watchLease() {
+        Lead lead = toldLead;
+        if (lead == null || !lead.hasToken()) {
+            return; // the level classic has no lease
+        }
+        long left = lead.leaseLeftNanos();
+        if (left > 0) {
+            leaseEnd.start(left);
+        } else {
+            thread.add("onRevoked", revocation(lead, hasLeft() ? RevokeReason.CLOSED : RevokeReason.QUORUM_LOST));
+        }
+    }
+
+    /** Returns a callback that calls {@code onRevoked}, unless an earlier one has done so for this lead. */
     private Runnable revocation(Lead lead, RevokeReason reason) {
         Runnable call = counted("onRevoked", callbacks.revocation(lead, reason));
         return () -> {
-            try {
-                if (toldLead == lead) {
+            if (toldLead == lead) {
+                try {
                     call.run();
+                } finally {
+                    leaseEnd.stop();
+                    toldLead = null;
                 }
-            } finally {
-                toldLead = null;
             }
         };
     }

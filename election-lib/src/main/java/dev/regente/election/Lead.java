@@ -23,6 +23,9 @@ public final class Lead {
     /** Null once the leadership is over for good. */
     private final AtomicReference<@Nullable End> end = new AtomicReference<>();
 
+    /** The latest end that this leadership has had. */
+    private volatile long leaseEndNanos;
+
     /** The end by both clocks: the monotonic one may stand still while a machine is suspended. */
     private record End(long nanos, long wallMillis) {
         static End at(long nanos) {
@@ -33,6 +36,7 @@ public final class Lead {
     Lead(long token, long untilNanos) {
         this.token = token;
         this.validity = null;
+        this.leaseEndNanos = untilNanos;
         end.set(End.at(untilNanos));
     }
 
@@ -116,7 +120,16 @@ public final class Lead {
     /** Moves the end. Returns false if the leadership is over for good. Called by one thread. */
     boolean extend(long nanos) {
         End known = end.get();
-        return known != null && end.compareAndSet(known, End.at(nanos));
+        boolean isMoved = known != null && end.compareAndSet(known, End.at(nanos));
+        if (isMoved && nanos - leaseEndNanos > 0) {
+            leaseEndNanos = nanos;
+        }
+        return isMoved;
+    }
+
+    /** Returns how long the lease lasts, even if the leadership has ended earlier. After a result of 0 the leadership is over for good. */
+    long leaseLeftNanos() {
+        return Math.max(remainingNanos(), leaseEndNanos - NanoClock.nanos());
     }
 
     /** Ends the leadership for good. Allocates nothing. */

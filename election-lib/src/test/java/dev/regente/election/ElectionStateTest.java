@@ -8,7 +8,10 @@ import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.runtime.CallbackThread;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 
 class ElectionStateTest {
@@ -54,6 +57,46 @@ class ElectionStateTest {
         assertThat(lead.remaining()).isZero();
         assertThat(state.extend(7, far)).isFalse();
         assertThat(lead.isValid()).isFalse();
+    }
+
+    /** This test is the event loop, and does nothing while it waits. */
+    @Test
+    void endOfTheLeaseIsReportedOnceWithoutTheLoopAndStands() throws InterruptedException {
+        BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+        Callbacks callbacks = new Callbacks();
+        callbacks.elected = lead -> calls.add("elected " + lead.token());
+        callbacks.revoked = (lead, reason) -> calls.add(reason + " " + lead.token() + " " + lead.isValid());
+        CallbackThread thread = new CallbackThread();
+        ElectionState told = new ElectionState(callbacks, (lead, pause) -> {});
+        told.join(NodeId.of(1), thread);
+        thread.start(NodeId.of(1));
+        long far = NanoClock.nanos() + 6_000_000_000_000L;
+
+        told.extend(7, NanoClock.nanos() + 20_000_000L);
+        told.published(new ElectionNotice.Elected(7), 1);
+        told.extend(7, NanoClock.nanos() + 60_000_000L);
+        assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 7", "QUORUM_LOST 7 false");
+        assertThat(told.extend(7, far)).as("a late renewal").isFalse();
+        assertThat(told.validLead()).isNull();
+        told.published(new ElectionNotice.Revoked(7, ElectionNotice.Reason.SUPERSEDED), 2);
+
+        // an early end has the reason that the kernel publishes after it
+        told.extend(8, far);
+        told.published(new ElectionNotice.Elected(8), 3);
+        told.extend(8, NanoClock.nanos());
+        assertThat(calls.take()).isEqualTo("elected 8");
+        thread.awaitQueued();
+        told.published(new ElectionNotice.Revoked(8, ElectionNotice.Reason.HANDED_OFF), 4);
+        assertThat(calls.take()).isEqualTo("HANDED_OFF 8 false");
+
+        told.extend(9, far);
+        told.published(new ElectionNotice.Elected(9), 5);
+        told.leave("closed");
+        assertThat(List.of(calls.take(), calls.take())).containsExactly("elected 9", "CLOSED 9 false");
+        told.published(new ElectionNotice.Revoked(9, ElectionNotice.Reason.CLOSED), 6);
+        thread.awaitQueued();
+        thread.stop();
+        assertThat(calls).isEmpty();
     }
 
     @Test

@@ -3,7 +3,9 @@ package dev.regente.election.runtime;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LastingThread;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.PolledTimers;
 import dev.regente.election.loop.Waits;
 import java.util.Arrays;
 import java.util.Optional;
@@ -44,6 +46,7 @@ public final class CallbackThread {
     private final AtomicReference<Callback> newest = new AtomicReference<>();
 
     private final AtomicInteger queued = new AtomicInteger();
+    private final PolledTimers timers = new PolledTimers();
     private volatile NodeId self;
     /** Null while there is no thread. Changed under the monitor. */
     private volatile LastingThread thread;
@@ -114,6 +117,11 @@ public final class CallbackThread {
         if (queued.get() < MAX_QUEUED_FOR_OPTIONAL) {
             add(new Callback(name, work));
         }
+    }
+
+    /** Creates a timer that only callbacks start and stop. It fires on their thread when none is queued, whatever the event loop does. */
+    public LoopTimer timer(Runnable action) {
+        return timers.timer(action);
     }
 
     boolean isOverloaded() {
@@ -204,11 +212,7 @@ public final class CallbackThread {
                 return false;
             }
         }
-        if (unlogged == null) {
-            LockSupport.park(this);
-        } else {
-            LockSupport.parkNanos(this, LOG_AGAIN_NANOS);
-        }
+        LockSupport.parkNanos(this, Math.min(timers.fireNext(), unlogged == null ? Long.MAX_VALUE : LOG_AGAIN_NANOS));
         return true;
     }
 
