@@ -1,6 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.Lead;
+import dev.regente.election.loop.Waits;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,8 +21,7 @@ import java.util.stream.Stream;
  * A program that runs only while this node leads. It is asked to end early enough that it can be killed before the
  * lease ends.
  *
- * <p>On Linux with {@code setpriv} (of util-linux) the system kills the program when this process is killed. Nothing
- * ends it while this process is paused.
+ * <p>A {@link ProgramGuard} kills the program when this process is killed. Nothing ends it while this process is paused.
  */
 final class LedProcess {
     /** From the kill to the end of the lease. */
@@ -29,14 +30,20 @@ final class LedProcess {
     /** How often the lead is looked at: it can end early, by a higher term. */
     private static final long LOOK_MILLIS = 50;
 
-    /** Descendants are noted once a second, because that reads the list of all processes. */
-    private static final int LOOKS_PER_SEARCH = 20;
+    /** A process that runs this long after SIGKILL is logged. */
+    private static final long KILL_MILLIS = 1_000;
+
+    /** Tells how long the lease of this node lasts. */
+    @FunctionalInterface
+    interface LeaseLeft {
+        Duration get() throws InterruptedException;
+    }
 
     private final List<String> command;
     private final Map<String, String> environment;
     private final Duration grace;
     private final Consumer<String> log;
-    private final ProgramProcesses.Wrappers wrappers;
+    private final ProgramProcesses.Tools tools;
     private volatile boolean closed;
     private volatile boolean transferWanted;
 
@@ -45,18 +52,18 @@ final class LedProcess {
      *
      * @param environment added to that of this process
      * @param grace the time between the request to end and the kill
-     * @param log receives a line for each start and end
+     * @param log receives a line for each start and end; must not block
      */
     LedProcess(
             List<String> command,
             Map<String, String> environment,
             Duration grace,
-            ProgramProcesses.Wrappers wrappers,
+            ProgramProcesses.Tools tools,
             Consumer<String> log) {
         this.command = List.copyOf(command);
         this.environment = new HashMap<>(environment);
         this.grace = grace;
-        this.wrappers = wrappers;
+        this.tools = tools;
         this.log = log;
     }
 
@@ -71,66 +78,48 @@ final class LedProcess {
     }
 
     /**
-     * Starts the program and waits until all of its processes have exited. The thread must live on until then: the
-     * system takes its end for the end of this process.
+     * Starts the program and waits until all of its processes have exited.
      *
+     * @param leaseLeft how long no other node can lead; a new token of this node ends {@code lead}, but not its lease
      * @return the exit status of the main process, or empty if it was stopped
      */
-    OptionalInt run(Lead lead) throws IOException, InterruptedException {
+    OptionalInt run(Lead lead, LeaseLeft leaseLeft) throws IOException, InterruptedException {
         Map<String, String> variables = new HashMap<>(environment);
         variables.put("REGENTE_TOKEN", Long.toString(lead.token()));
-        ProgramProcesses program = new ProgramProcesses(command, variables, wrappers);
-        Process main = program.main();
-        log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
-                + main.pid());
-        for (long look = 0; mayRun(lead); look++) {
-            if (main.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
-                log.accept(command.get(0) + " ended with status " + main.exitValue());
-                stop(program, lead);
-                return OptionalInt.of(main.exitValue());
+        try (ProgramProcesses program = new ProgramProcesses(command, variables, tools)) {
+            Process main = program.main();
+            log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
+                    + main.pid());
+            while (mayRun(lead)) {
+                if (main.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                    log.accept(command.get(0) + " ended with status " + main.exitValue());
+                    stop(program, leaseLeft);
+                    return OptionalInt.of(main.exitValue());
+                }
             }
-            if (look % LOOKS_PER_SEARCH == 0) {
-                program.noteDescendants();
-            }
+            String why =
+                    closed ? "this node ends" : transferWanted ? "another node is to lead" : "the lead is about to end";
+            log.accept(why + ": ending " + command.get(0));
+            stop(program, leaseLeft);
+            return OptionalInt.empty();
         }
-        String why =
-                closed ? "this node ends" : transferWanted ? "another node is to lead" : "the lead is about to end";
-        log.accept(why + ": ending " + command.get(0));
-        stop(program, lead);
-        return OptionalInt.empty();
     }
 
-    /** Processes that start during the grace time get no SIGTERM: they may be part of the program's clean-up. */
-    private void stop(ProgramProcesses program, Lead lead) throws InterruptedException {
-        List<ProcessHandle> running = program.running();
-        running.forEach(ProcessHandle::destroy);
+    private void stop(ProgramProcesses program, LeaseLeft leaseLeft) throws InterruptedException {
+        CompletableFuture<Void> ended = program.terminate();
         long end = System.nanoTime() + grace.toNanos();
-        // the lead may end earlier than it seemed a moment ago, or last longer
-        while (!running.isEmpty()
-                && System.nanoTime() - end < 0
-                && lead.remaining().compareTo(MARGIN) > 0) {
-            awaitExit(running.get(0));
-            running = program.running();
+        // the lease may end earlier than it seemed a moment ago, or last longer
+        while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
+            Waits.await(ended, LOOK_MILLIS);
         }
-        for (long look = 0; !running.isEmpty(); look++) {
-            running.forEach(ProcessHandle::destroyForcibly);
-            if (look == 0) {
-                log.accept(command.get(0) + " did not end in time: killed");
-            } else {
-                awaitExit(running.get(0));
-            }
-            if (look == LOOKS_PER_SEARCH) {
-                log.accept("waiting for the processes " + running + ", which SIGKILL has not stopped");
-            }
-            running = program.running();
+        if (!program.known().isEmpty()) {
+            log.accept(command.get(0) + " did not end in time: killed");
         }
-    }
-
-    /** Waits until the process has exited, but only until the next look. */
-    private static void awaitExit(ProcessHandle process) {
-        process.onExit()
-                .completeOnTimeout(process, LOOK_MILLIS, TimeUnit.MILLISECONDS)
-                .join();
+        program.kill();
+        if (!Waits.await(ended, KILL_MILLIS) && !program.known().isEmpty()) {
+            log.accept("waiting for the processes " + program.known() + ", which SIGKILL has not stopped");
+        }
+        ended.join();
     }
 
     /** Ends the program soon, as at the end of a lead, and starts it no more. {@link #run} returns after that. */

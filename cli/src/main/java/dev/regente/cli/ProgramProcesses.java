@@ -1,18 +1,24 @@
 package dev.regente.cli;
 
+import dev.regente.election.loop.Waits;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
- * All processes of one start of a program, also those whose parent has exited. Not thread-safe.
+ * All processes of one start of a program, also those whose parent has exited. Searches for them run on threads of their own,
+ * because reading {@code /proc} can take longer than a lease.
  *
  * <p>The program stays in the process group of this process, so that Ctrl-Z and a kill of the group reach it; the group therefore cannot
  * tell its processes from others. They are known as descendants of processes seen earlier, and on Linux by a random number that they
@@ -23,60 +29,80 @@ import java.util.Set;
  *   <li>the soft limit of file locks, which Linux does not enforce, and which only {@code prlimit} can set for us.
  * </ul>
  */
-final class ProgramProcesses {
+final class ProgramProcesses implements AutoCloseable {
     private static final String VARIABLE = "REGENTE_RUN";
     private static final boolean LINUX = System.getProperty("os.name").startsWith("Linux");
 
     /** The place of the number of threads in {@code /proc/PID/stat}, counted from the state. */
     private static final int THREADS = 17;
 
-    /** The programs of util-linux that work here. BusyBox has a {@code setpriv} without the option that is needed. */
-    record Wrappers(boolean setpriv, boolean prlimit) {
+    /** The place of the start time there, which is counted in ticks of {@link #TICK}. */
+    private static final int START = 19;
+
+    private static final Duration TICK = Duration.ofMillis(10);
+    /** The time between two notes of the descendants, each of which reads the list of all processes. */
+    private static final Duration BETWEEN_NOTES = Duration.ofSeconds(1);
+    /** The longest time between two searches while the program stops. */
+    private static final long SEARCH_MILLIS = 50;
+
+    /** Whether this machine has a shell for the {@link ProgramGuard}, and the {@code prlimit} of util-linux. */
+    record Tools(boolean shell, boolean prlimit) {
         /** Tries each of them. */
-        static Wrappers find() throws InterruptedException {
-            return new Wrappers(works(deathSignal()), works(lockLimit(Long.MAX_VALUE)));
+        static Tools find() throws InterruptedException {
+            return new Tools(
+                    works(List.of(ProgramGuard.SHELL, "-c", "exit")),
+                    LINUX && works(withLockLimit(Long.MAX_VALUE, List.of("prlimit", "--version"))));
         }
 
-        private static boolean works(List<String> wrapper) throws InterruptedException {
-            List<String> words = new ArrayList<>(wrapper);
-            words.addAll(List.of(wrapper.get(0), "--version"));
+        private static boolean works(List<String> words) throws InterruptedException {
             ProcessBuilder trial =
                     new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD);
             try {
-                return LINUX && trial.start().waitFor() == 0;
+                return trial.start().waitFor() == 0;
             } catch (IOException e) {
                 return false;
             }
         }
-
-        private static List<String> deathSignal() {
-            return List.of("setpriv", "--pdeathsig", "KILL", "--");
-        }
-
-        private static List<String> lockLimit(long limit) {
-            return List.of("prlimit", "--locks=" + limit + ":", "--");
-        }
     }
 
     private final long mark = new SecureRandom().nextLong(1L << 61, 1L << 62);
-    private final Set<ProcessHandle> known = new LinkedHashSet<>();
+    /** Parents come before their children. */
+    private final Set<ProcessHandle> known = Collections.synchronizedSet(new LinkedHashSet<>());
+
+    private final boolean hasShell;
     private final Process main;
+    /** Completes when the program is asked to stop. */
+    private final CompletableFuture<Void> stopping = new CompletableFuture<>();
+
+    private volatile ProgramGuard guard;
+    private volatile boolean isKilled;
 
     /** Starts the program, with the input and output of this process and with more variables in its environment. */
-    ProgramProcesses(List<String> command, Map<String, String> environment, Wrappers wrappers) throws IOException {
-        List<String> words = new ArrayList<>();
-        if (wrappers.setpriv()) {
-            words.addAll(Wrappers.deathSignal());
-        }
-        if (wrappers.prlimit()) {
-            words.addAll(Wrappers.lockLimit(mark));
-        }
-        words.addAll(command);
-        ProcessBuilder builder = new ProcessBuilder(words).inheritIO();
+    ProgramProcesses(List<String> command, Map<String, String> environment, Tools tools) throws IOException {
+        ProcessBuilder builder = new ProcessBuilder(tools.prlimit() ? withLockLimit(mark, command) : command);
         builder.environment().putAll(environment);
         builder.environment().put(VARIABLE, Long.toString(mark));
-        main = builder.start();
+        hasShell = tools.shell();
+        guard = new ProgramGuard(mark, hasShell);
+        try {
+            main = builder.inheritIO().start();
+        } catch (IOException e) {
+            guard.close();
+            throw e;
+        }
         known.add(main.toHandle());
+        tellGuard();
+        Waits.inBackground("regente-descendants", () -> {
+            for (long millis = SEARCH_MILLIS; !Waits.await(stopping, millis); millis = BETWEEN_NOTES.toMillis()) {
+                noteDescendants();
+                tellGuard();
+            }
+        });
+    }
+
+    private static List<String> withLockLimit(long limit, List<String> command) {
+        return Stream.concat(Stream.of("prlimit", "--locks=" + limit + ":", "--"), command.stream())
+                .toList();
     }
 
     /** Returns the process that was started. */
@@ -84,9 +110,73 @@ final class ProgramProcesses {
         return main;
     }
 
+    /** Returns the known processes that run now, without a search. */
+    List<ProcessHandle> known() {
+        return List.copyOf(known).stream().filter(ProgramProcesses::isRunning).toList();
+    }
+
+    /** Sends SIGTERM to all processes, the known ones first. Does not block. The result completes when all have exited. */
+    CompletableFuture<Void> terminate() {
+        stopping.complete(null);
+        return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.inBackground("regente-stop", task));
+    }
+
+    /** Processes that start after the signal get none: they may be part of the program's clean-up. */
+    private void terminateAndAwait() {
+        // this thread is new, so its start is the present by the clock of processes; the signals follow in a later tick
+        long now = ticks(field("thread-self", START));
+        LockSupport.parkNanos(TICK.toNanos());
+        if (!LINUX) {
+            noteDescendants(); // nothing else finds them when their parents have exited
+        }
+        List<ProcessHandle> first = known();
+        first.forEach(ProcessHandle::destroy);
+        List<ProcessHandle> running = running();
+        running.stream()
+                .filter(each -> !first.contains(each) && LINUX && ticks(field(each.pid(), START)) <= now)
+                .forEach(ProcessHandle::destroy);
+        for (; !running.isEmpty(); running = running()) {
+            if (isKilled) {
+                running.forEach(ProcessHandle::destroyForcibly);
+            }
+            Waits.await(running.get(0).onExit(), SEARCH_MILLIS);
+        }
+    }
+
+    /** Sends SIGKILL to the known processes now, and to the others when {@link #terminate} finds them. */
+    void kill() {
+        isKilled = true;
+        List.copyOf(known).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    /** Kills what is left, which is nothing unless the caller has failed. */
+    @Override
+    public void close() {
+        stopping.complete(null);
+        kill();
+        guard.close();
+    }
+
+    /** Replaces a guard that somebody has killed. */
+    private void tellGuard() {
+        List<String> processes = known().stream()
+                .map(each -> each.pid() + ":" + field(each.pid(), START))
+                // on Linux, a process without a start time has just exited
+                .filter(each -> !LINUX || !each.endsWith(":"))
+                .toList();
+        try {
+            if (!guard.watch(processes) && !stopping.isDone()) {
+                guard = new ProgramGuard(mark, hasShell);
+                guard.watch(processes);
+            }
+        } catch (IOException e) {
+            // tried again with the next note
+        }
+    }
+
     /** Notes the present descendants, so that they stay known when their parents exit. */
-    void noteDescendants() {
-        known.removeIf(each -> !isRunning(each));
+    private void noteDescendants() {
+        List.copyOf(known).stream().filter(each -> !isRunning(each)).forEach(known::remove);
         for (ProcessHandle each : List.copyOf(known)) {
             if (each.parent().filter(known::contains).isEmpty()) {
                 each.descendants().forEach(known::add);
@@ -94,8 +184,8 @@ final class ProgramProcesses {
         }
     }
 
-    /** Returns the processes that run now, the main process first. */
-    List<ProcessHandle> running() {
+    /** Searches for the processes that run now. */
+    private List<ProcessHandle> running() {
         List<ProcessHandle> found = search();
         // one search misses a process that starts a child and exits meanwhile
         return found.isEmpty() ? search() : found;
@@ -108,27 +198,38 @@ final class ProgramProcesses {
                     .filter(each -> !known.contains(each) && isMarked(each))
                     .forEach(known::add);
         }
-        return known.stream().filter(ProgramProcesses::isRunning).toList();
+        tellGuard();
+        return known();
     }
 
     private boolean isMarked(ProcessHandle process) {
-        return read(process, "limits").contains(" " + mark + " ")
-                || read(process, "environ").contains(VARIABLE + "=" + mark + "\0");
+        return read(process.pid(), "limits").contains(" " + mark + " ")
+                || read(process.pid(), "environ").contains(VARIABLE + "=" + mark + "\0");
     }
 
     /** A zombie is alive for Java. It stays for ever if this is process 1 of a container, because Java reaps only what it has started. */
     private static boolean isRunning(ProcessHandle process) {
-        String stat = LINUX ? read(process, "stat") : "";
-        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
         // a process whose first thread has exited has the state of a zombie too
-        boolean zombie = fields.length > THREADS && fields[0].equals("Z") && fields[THREADS].equals("1");
+        boolean zombie = field(process.pid(), 0).equals("Z")
+                && field(process.pid(), THREADS).equals("1");
         return !zombie && process.isAlive();
     }
 
+    private static long ticks(String start) {
+        return start.isEmpty() ? Long.MAX_VALUE : Long.parseLong(start);
+    }
+
+    /** Returns a field of {@code /proc/PID/stat}, counted from the state; an empty text if there is none. */
+    private static String field(Object pid, int place) {
+        String stat = LINUX ? read(pid, "stat") : "";
+        String[] fields = stat.substring(stat.lastIndexOf(')') + 1).strip().split(" ", -1);
+        return place < fields.length ? fields[place] : "";
+    }
+
     /** Returns a file of {@code /proc/PID}; an empty text if the process is gone or another user's. */
-    private static String read(ProcessHandle process, String file) {
+    private static String read(Object pid, String file) {
         try {
-            return Files.readString(Path.of("/proc", Long.toString(process.pid()), file), StandardCharsets.ISO_8859_1);
+            return Files.readString(Path.of("/proc", pid.toString(), file), StandardCharsets.ISO_8859_1);
         } catch (IOException e) {
             return "";
         }

@@ -7,6 +7,8 @@ import dev.regente.election.ElectionStartException;
 import dev.regente.election.Lead;
 import dev.regente.election.Preemption;
 import dev.regente.election.Safety;
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.LogQueue;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.IOException;
 import java.time.Duration;
@@ -53,6 +55,7 @@ import picocli.CommandLine.Spec;
 public final class RunCommand implements Callable<Integer> {
     private static final int HEARTBEATS_IN_LEASE = 3;
     private static final long LOOK_MILLIS = 100;
+    private static final Duration BETWEEN_TOKENS = Duration.ofMillis(20);
 
     @Spec
     CommandSpec spec;
@@ -103,11 +106,8 @@ public final class RunCommand implements Callable<Integer> {
         if (LedProcess.find(program.get(0)).isEmpty()) {
             throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
         }
-        ProgramProcesses.Wrappers wrappers = ProgramProcesses.Wrappers.find();
-        if (!wrappers.setpriv()) {
-            say("without setpriv of util-linux the program goes on if this process is killed");
-        }
-        LedProcess led = new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, wrappers, this::say);
+        ProgramProcesses.Tools tools = ProgramProcesses.Tools.find();
+        LedProcess led = new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::queue);
         String[] halted = new String[1];
         Semaphore elected = new Semaphore(0);
         Election election;
@@ -130,6 +130,11 @@ public final class RunCommand implements Callable<Integer> {
             }
             observation.describe(node.id, builder);
             election = builder.build();
+            Log.of(RunCommand.class)
+                    .info("joins the cluster '{}' (--cluster), whose leader runs {}", node.cluster, program.get(0));
+            if (!tools.shell()) {
+                say("without " + ProgramGuard.SHELL + " the program goes on if this process is killed");
+            }
             observation.startHttp(election, event -> say(event.explanation().toString()));
             election.start();
         } catch (ElectionStartException | IOException e) {
@@ -143,9 +148,10 @@ public final class RunCommand implements Callable<Integer> {
         try (election) {
             return runWhileLeading(election, elected, led, halted);
         } catch (IOException e) {
-            say("cannot start " + program.get(0) + ": " + e.getMessage());
+            queue("cannot start " + program.get(0) + ": " + e.getMessage());
             return ExitCode.SOFTWARE;
         } finally {
+            LogQueue.SHARED.flush();
             ended.countDown();
         }
     }
@@ -167,16 +173,22 @@ public final class RunCommand implements Callable<Integer> {
             }
             led.setVariable(
                     "REGENTE_NODE", Integer.toString(election.config().self().number()));
-            OptionalInt status = led.run(lead.get());
+            OptionalInt status = led.run(lead.get(), () -> leaseLeft(election));
             if (status.isPresent()) {
                 // supervisors take 2 for a wrong configuration, and do not restart
                 return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
             }
         }
         if (halted[0] != null) {
-            say(halted[0]);
+            queue(halted[0]);
         }
         return ExitCode.SOFTWARE;
+    }
+
+    /** When a leader takes a new token, it has no lead for a moment. */
+    static Duration leaseLeft(Election election) throws InterruptedException {
+        election.awaitLeader(BETWEEN_TOKENS);
+        return election.lead().map(Lead::remaining).orElse(Duration.ZERO);
     }
 
     private static void end(LedProcess led, CountDownLatch ended) {
@@ -186,6 +198,11 @@ public final class RunCommand implements Callable<Integer> {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Once the node runs, nothing may wait for the standard error: perhaps nobody reads it. */
+    private void queue(String message) {
+        LogQueue.SHARED.add(() -> say(message));
     }
 
     private void say(String message) {

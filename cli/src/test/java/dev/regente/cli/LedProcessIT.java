@@ -2,6 +2,8 @@ package dev.regente.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.support.Programs;
 import java.nio.file.Files;
@@ -12,7 +14,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -28,27 +32,33 @@ class LedProcessIT {
     Path directory;
 
     private final AtomicBoolean leads = new AtomicBoolean(true);
-    private final Lead lead = Lead.of(7, leads::get);
+    private Lead lead = Lead.of(7, leads::get);
     private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
+    private Duration grace = Duration.ofMillis(500);
+
     private LedProcess shell(String script) throws InterruptedException {
-        return shell(script, ProgramProcesses.Wrappers.find());
+        return shell(script, ProgramProcesses.Tools.find());
     }
 
-    private LedProcess shell(String script, ProgramProcesses.Wrappers wrappers) {
+    private LedProcess shell(String script, ProgramProcesses.Tools tools) {
         return new LedProcess(
                 List.of("sh", "-c", script),
                 Map.of("DIR", directory.toString(), "REGENTE_NODE", "3"),
-                Duration.ofMillis(500),
-                wrappers,
+                grace,
+                tools,
                 log::add);
     }
 
     private CompletableFuture<OptionalInt> start(LedProcess program) {
+        return start(program, lead::remaining);
+    }
+
+    private CompletableFuture<OptionalInt> start(LedProcess program, LedProcess.LeaseLeft leaseLeft) {
         CompletableFuture<OptionalInt> status = new CompletableFuture<>();
         new Thread(() -> {
                     try {
-                        status.complete(program.run(lead));
+                        status.complete(program.run(lead, leaseLeft));
                     } catch (Exception e) {
                         status.completeExceptionally(e);
                     }
@@ -68,7 +78,7 @@ class LedProcessIT {
     @Test
     void programThatEndsByItselfGivesItsStatus() throws Exception {
         assertThat(shell("echo $REGENTE_TOKEN $REGENTE_NODE > $DIR/seen; exit 9")
-                        .run(lead))
+                        .run(lead, lead::remaining))
                 .hasValue(9);
         assertThat(awaitFile("seen")).isEqualTo("7 3");
     }
@@ -84,6 +94,33 @@ class LedProcessIT {
         assertThat(awaitFile("end")).isEqualTo("bye");
         assertThat(program.mayRun(lead)).isFalse();
         assertThat(log).hasSize(2).last().asString().isEqualTo("this node ends: ending sh");
+    }
+
+    /** The search for processes that are not known yet finds the clean-up too, which must get no SIGTERM. */
+    @Test
+    void newTokenLeavesTheProgramItsGraceAndItsCleanUpGetsNoSignal() throws Exception {
+        grace = Duration.ofMinutes(5);
+        LedProcess program = shell("trap 'sleep 0.5 && echo clean > $DIR/end; exit' TERM;"
+                + " (sleep 600 &); echo 1 > $DIR/started; while :; do sleep 0.01; done");
+        BlockingQueue<Lead> elected = new LinkedBlockingQueue<>();
+        try (Election election = Election.builder("orders")
+                .node(1)
+                .peers("1=127.0.0.1:0")
+                .data(directory.resolve("n1"))
+                .lease(Duration.ofMinutes(10))
+                .withoutWarmUp()
+                .onElected(elected::add)
+                .build()
+                .start()) {
+            lead = elected.take();
+            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.leaseLeft(election));
+            awaitFile("started");
+            election.control().request(new ElectionRequest.TermFloor(1000));
+            assertThat(elected.take().token()).isGreaterThan(1000);
+            assertThat(status.get()).isEmpty();
+        }
+        assertThat(directory.resolve("end")).hasContent("clean");
+        assertThat(log).hasSize(2);
     }
 
     @Test
@@ -108,8 +145,8 @@ class LedProcessIT {
         }
         String script = "(" + prefix + " sh -c 'echo $$ > $0/helper; exec sleep 600' $DIR &);"
                 + " until [ -s $DIR/helper ]; do sleep 0.01; done; exit 5";
-        assertThat(shell(script, new ProgramProcesses.Wrappers(false, needsPrlimit))
-                        .run(lead))
+        assertThat(shell(script, new ProgramProcesses.Tools(false, needsPrlimit))
+                        .run(lead, lead::remaining))
                 .hasValue(5);
         assertThat(isAlive(awaitFile("helper"))).isFalse();
     }
@@ -134,7 +171,7 @@ class LedProcessIT {
         LedProcess other = shell("echo $$ > $DIR/other; exec sleep 600");
         CompletableFuture<OptionalInt> status = start(other);
         String id = awaitFile("other");
-        assertThat(shell("exit 0").run(lead)).hasValue(0);
+        assertThat(shell("exit 0").run(lead, lead::remaining)).hasValue(0);
         assertThat(isAlive(id)).isTrue();
         other.close();
         assertThat(status.get()).isEmpty();

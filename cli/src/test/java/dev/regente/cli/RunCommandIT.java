@@ -92,13 +92,48 @@ class RunCommandIT {
         assertThat(runAsProcess(container, "sleep 600 & exit 7")).isEqualTo(7);
     }
 
-    @Test
+    /**
+     * A change of the user cancels the signal that Linux sends when a parent dies. The helper is an orphan from its start, so only its
+     * mark shows it. BusyBox has a {@code grep} of its own, and a {@code setpriv} with few options.
+     */
+    @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
-    void programStartsWithTheSetprivOfBusyBox() throws Exception {
+    @CsvSource({"false, false", "true, false", "false, true"})
+    void programAndItsHelperDieWithThisProcess(boolean changesUser, boolean withBusyBox) throws Exception {
+        String user = "";
+        if (changesUser) {
+            if (!System.getProperty("user.name").equals("root")) {
+                Programs.missing("this user may not become another. To run this test: be root");
+            }
+            user = Programs.require("setpriv", "apt-get install util-linux") + " --reuid=65534 ";
+        }
         Path tools = Files.createDirectory(directory.resolve("bin"));
-        Files.createSymbolicLink(tools.resolve("setpriv"), Programs.require("busybox", "apt-get install busybox"));
-        assertThat(runAsProcess(List.of("env", "PATH=" + tools + ":" + System.getenv("PATH")), "exit 7"))
-                .isEqualTo(7);
+        for (String tool : withBusyBox ? List.of("grep", "setpriv") : List.<String>of()) {
+            Files.createSymbolicLink(tools.resolve(tool), Programs.require("busybox", "apt-get install busybox"));
+        }
+        String script = "exec " + user + "sh -c '(sleep 900 & echo process $!); echo process $$; exec sleep 900'";
+        Process run = startProcess(List.of("env", "PATH=" + tools + ":" + System.getenv("PATH")), script);
+        try {
+            List<String> log;
+            List<ProcessHandle> program;
+            do {
+                Thread.sleep(10);
+                log = Files.readAllLines(directory.resolve("log"));
+                assertThat(run.isAlive()).as("%s", log).isTrue();
+                program = log.stream()
+                        .filter(line -> line.matches("process [0-9]+"))
+                        .flatMap(line -> ProcessHandle.of(Long.parseLong(line.substring(8))).stream())
+                        .toList();
+            } while (program.size() < 2);
+            assertThat(log.get(0)).contains("the cluster 'regente'");
+            run.destroyForcibly();
+            // a zombie has no command
+            while (program.stream().anyMatch(each -> each.info().command().isPresent())) {
+                Thread.sleep(10);
+            }
+        } finally {
+            run.destroyForcibly();
+        }
     }
 
     /** The fifth field of a process's status is its group, to which a terminal sends Ctrl-Z. */
@@ -110,20 +145,24 @@ class RunCommandIT {
     }
 
     private int runAsProcess(List<String> prefix, String script) throws Exception {
-        List<String> words = new ArrayList<>(prefix);
-        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
-        words.addAll(List.of(Main.class.getName(), "run", "--id=1", "--peers=1=127.0.0.1:0"));
-        words.addAll(List.of("--data=" + directory.resolve("n1"), "--", "sh", "-c", script));
-        Process process = new ProcessBuilder(words)
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("log").toFile())
-                .start();
+        Process process = startProcess(prefix, script);
         try {
             return process.waitFor();
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    private Process startProcess(List<String> prefix, String script) throws Exception {
+        List<String> words = new ArrayList<>(prefix);
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(List.of("-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path")));
+        words.addAll(List.of(Main.class.getName(), "run", "--id=1", "--peers=1=127.0.0.1:0"));
+        words.addAll(List.of("--data=" + directory.resolve("n1"), "--", "sh", "-c", script));
+        return new ProcessBuilder(words)
+                .redirectErrorStream(true)
+                .redirectOutput(directory.resolve("log").toFile())
+                .start();
     }
 
     @ParameterizedTest

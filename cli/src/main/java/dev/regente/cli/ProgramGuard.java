@@ -1,0 +1,67 @@
+package dev.regente.cli;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.lang.ProcessBuilder.Redirect;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+
+/**
+ * A shell that kills the processes of a program when this process dies, which it notices by the end of its input. Linux's own signal at
+ * the death of a parent does not suffice: it is cancelled when the program changes its user, and misses the program's children.
+ */
+final class ProgramGuard implements AutoCloseable {
+    /**
+     * Each line of the input lists the known processes as {@code PID:START}; the time of the start tells a process from a later one with
+     * its number. After those, the script kills what has the mark {@code $1}, several times because processes may fork meanwhile.
+     */
+    private static final String SCRIPT = """
+            trap '' HUP INT QUIT TERM TSTP
+            while read -r line; do known=$line; done
+            for each in $known; do
+              stat=; read -r stat </proc/${each%:*}/stat
+              case $stat in *"${each#*:}"*) kill -9 ${each%:*};; esac
+            done
+            for round in 1 2 3 4 5; do
+              found=$(grep -ls "$1" /proc/[0-9]*/limits /proc/[0-9]*/environ)
+              [ -n "$found" ] || exit
+              for file in $found; do file=${file#/proc/}; kill -9 ${file%/*}; done
+            done
+            """;
+
+    static final String SHELL = "/bin/sh";
+
+    private final OutputStream input;
+
+    /** Starts the shell. Without one, this guard does nothing. */
+    ProgramGuard(long mark, boolean hasShell) throws IOException {
+        input = !hasShell
+                ? OutputStream.nullOutputStream()
+                : new ProcessBuilder(SHELL, "-c", SCRIPT, "guard", Long.toString(mark))
+                        .redirectOutput(Redirect.DISCARD)
+                        .redirectError(Redirect.DISCARD)
+                        .start()
+                        .getOutputStream();
+    }
+
+    /** Replaces the known processes, each given as {@code PID:START}. Returns false if the shell was killed. Thread-safe. */
+    boolean watch(List<String> processes) {
+        try {
+            input.write((String.join(" ", processes) + "\n").getBytes(StandardCharsets.US_ASCII));
+            input.flush();
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Lets the shell kill what is left of the program, and exit. */
+    @Override
+    public void close() {
+        try {
+            input.close();
+        } catch (IOException e) {
+            // the shell was killed
+        }
+    }
+}
