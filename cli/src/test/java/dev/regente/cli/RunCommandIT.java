@@ -94,7 +94,7 @@ class RunCommandIT {
 
     /**
      * A change of the user cancels the signal that Linux sends when a parent dies. The helper is an orphan from its start, so only its
-     * mark shows it. BusyBox has a {@code grep} of its own, and a {@code setpriv} with few options.
+     * mark shows it; the main process drops its mark. BusyBox has a {@code grep} of its own, and a {@code setpriv} with few options.
      */
     @ParameterizedTest
     @EnabledOnOs(OS.LINUX)
@@ -111,7 +111,9 @@ class RunCommandIT {
         for (String tool : withBusyBox ? List.of("grep", "setpriv") : List.<String>of()) {
             Files.createSymbolicLink(tools.resolve(tool), Programs.require("busybox", "apt-get install busybox"));
         }
-        String script = "exec " + user + "sh -c '(sleep 900 & echo process $!); echo process $$; exec sleep 900'";
+        String script =
+                "(sleep 900 & echo process $!); exec " + Programs.require("prlimit", "apt-get install util-linux")
+                        + " --locks=1000: env -i " + user + "/bin/sh -c 'echo process $$; exec sleep 900'";
         Process run = startProcess(List.of("env", "PATH=" + tools + ":" + System.getenv("PATH")), script);
         try {
             List<String> log;
@@ -124,7 +126,7 @@ class RunCommandIT {
                         .filter(line -> line.matches("process [0-9]+"))
                         .flatMap(line -> ProcessHandle.of(Long.parseLong(line.substring(8))).stream())
                         .toList();
-            } while (program.size() < 2);
+            } while (program.size() < 2 || log.stream().noneMatch(line -> line.contains(": started sh")));
             assertThat(log.get(0)).contains("the cluster 'regente'");
             run.destroyForcibly();
             // a zombie has no command
