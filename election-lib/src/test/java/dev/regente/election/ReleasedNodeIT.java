@@ -36,23 +36,25 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(4);
+        String peers = LoopbackPorts.peers(5);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
-                URLClassLoader third = release("0.3")) {
+                URLClassLoader third = release("0.3");
+                URLClassLoader fourth = release("0.4")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
                     second.loadClass(ReleasedNode.class.getName()),
-                    third.loadClass(ReleasedNode.class.getName()));
+                    third.loadClass(ReleasedNode.class.getName()),
+                    fourth.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
-                for (int id = 1; id <= 4; id++) {
+                for (int id = 1; id <= 5; id++) {
                     nodes.put(id, (AutoCloseable) versions.get(id - 1)
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2}) {
                     lead(next);
                 }
             } finally {

@@ -127,6 +127,23 @@ class ImportAnswersIT {
         assertThat(importFile(next, "--forget-layout").err()).contains("Which column");
     }
 
+    /** Release 0.4.0 saved the two files. They are never generated again. */
+    @Test
+    void releasedLayoutsKeepTheirMeaning() throws Exception {
+        Path layouts = Files.createDirectory(directory.resolve("sales-layouts"));
+        try (Stream<Path> files = Files.list(
+                Path.of(getClass().getResource("/released/0.4/sales-layouts").toURI()))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, layouts.resolve(file.getFileName()));
+            }
+        }
+        String orders = "Loja;Pedido;Data;Total;Moeda\n" + "s1;A1;03/01/2026;40.00;USD\n".repeat(2)
+                + "s1;A2;03/02/2026;30.00;USD\n";
+
+        assertThat(importFile(DOUBTFUL, "--dry-run").out()).contains("1 sale", "R$ 100.00");
+        assertThat(importFile(orders, "--dry-run").out()).contains("2 sales, Mar 1, 2026 to Mar 2, 2026, R$ 70.00");
+    }
+
     @Test
     void savedLayoutNamesColumnsThatNoHeadingShows() throws Exception {
         String text = "Caderno de março\nOnde;Quanto;Quando\ns1;7.00;03/01/2026\n";

@@ -92,6 +92,19 @@ class KernelProgramsIT extends CommandTest {
         assertThat(Path.of(in("run.html"))).isNotEmptyFile();
     }
 
+    /** Release 0.4.0 recorded the run, with that kernel. Neither file is generated again. */
+    @Test
+    void releasedRunOfAPythonKernelReplays() {
+        Path released = HOME.resolve("simulator/tools/src/test/resources/released/0.4");
+        assertStatus(
+                0,
+                "replay",
+                released.resolve("gossip.run").toString(),
+                "-k",
+                released.resolve("gossip.py").toString());
+        assertThat(fingerprint()).isEqualTo("2ef23a2d5a03471de7ca4b623782ed7c");
+    }
+
     @Test
     void stateIsSavedCompletely() throws IOException {
         assertStatus(0, "twin", gossip(""), "-k", GOSSIP);
