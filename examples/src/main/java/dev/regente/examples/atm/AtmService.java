@@ -28,6 +28,8 @@ final class AtmService implements Service {
     private final long dailyLimitCents;
     private final Passwords passwords;
     private final List<String> sampleAccounts;
+    /** Computed in advance: hashing is slow on purpose, and {@link #prepareDatabase} runs in the election's callback. */
+    private final String sampleHash;
 
     /**
      * Creates the service of a node.
@@ -42,6 +44,7 @@ final class AtmService implements Service {
         this.dailyLimitCents = dailyLimitCents;
         this.passwords = passwords;
         this.sampleAccounts = samples;
+        this.sampleHash = samples.isEmpty() ? "" : passwords.hash(SAMPLE_PASSWORD);
     }
 
     @Override
@@ -50,8 +53,7 @@ final class AtmService implements Service {
         accounts.createTables();
         if (accounts.isEmpty()) {
             for (String number : sampleAccounts) {
-                String hash = passwords.hash(SAMPLE_PASSWORD);
-                accounts.open(new Accounts.Account(number, "Cliente " + number, hash, SAMPLE_CENTS));
+                accounts.open(new Accounts.Account(number, "Cliente " + number, sampleHash, SAMPLE_CENTS));
             }
         }
     }
@@ -99,7 +101,7 @@ final class AtmService implements Service {
             account = null;
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
             boolean right = passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
-            cluster.log().write("LOGIN", number, right ? "Logado" : "Falha");
+            cluster.log().write("LOGIN", number, cluster.log().text(right ? "log.login" : "log.login-failed"));
             Refusal.unless(right, "401", "login.wrong");
             account = number;
             return Line.ok("Logado", known.get().name());
@@ -118,7 +120,7 @@ final class AtmService implements Service {
                     accounts.open(new Accounts.Account(number, name, hash, 0));
                     return number;
                 });
-                cluster.log().write("ABRIR", number, "conta aberta");
+                cluster.log().write("ABRIR", number, cluster.log().text("log.opened"));
             }
             return Line.ok("Conta aberta");
         }
@@ -173,7 +175,7 @@ final class AtmService implements Service {
                 Refusal.unless(right, "401", "login.wrong");
                 String hash = passwords.hash(request.raw(2));
                 write(accounts -> accounts.changePassword(order, hash));
-                cluster.log().write("TROCAR", number, "senha trocada");
+                cluster.log().write("TROCAR", number, cluster.log().text("log.password"));
             }
             return Line.ok("Senha trocada");
         }

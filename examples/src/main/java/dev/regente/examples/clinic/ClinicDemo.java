@@ -15,7 +15,7 @@ final class ClinicDemo {
     private ClinicDemo() {}
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
-        lesson.showStep("Três nós. Uma consulta é marcada");
+        lesson.showStep(lesson.text("demo.start"));
         LocalCluster cluster = lesson.cluster();
         try (ClusterClient client = lesson.client()) {
             Line specialty = client.call("LISTA").lines(1).get(0);
@@ -29,16 +29,16 @@ final class ClinicDemo {
             }
             lesson.show(password);
             int first = cluster.coordinator();
-            lesson.showStep("O coordenador morre; o próximo continua");
+            lesson.showStep(lesson.text("demo.kill"));
             lesson.kill(first);
             int second = cluster.coordinator();
             client.login("LOGIN", CPF, PASSWORD);
             Line found = client.call("BUSCA", CPF);
             lesson.show(found);
-            lesson.showStep("Mais um morre: um nó de três não pode coordenar");
+            lesson.showStep(lesson.text("demo.minority"));
             lesson.kill(second);
             int last = 6 - first - second;
-            try (LineConnection alone = new LineConnection(cluster.addresses().get(last - 1))) {
+            try (LineConnection alone = lesson.connect(last)) {
                 while (!alone.call("LOGIN", CPF, PASSWORD).isOk()) {
                     // until the node notices that the others are gone
                 }
@@ -46,18 +46,18 @@ final class ClinicDemo {
                 lesson.show(degraded);
                 Line cancel = alone.call("CANCEL", CPF);
                 lesson.show(cancel);
-                lesson.showStep("Um nó volta, e tudo volta");
+                lesson.showStep(lesson.text("demo.return"));
                 cluster.start(first);
                 Line cancelled = client.call("CANCEL", CPF);
                 lesson.show(cancelled);
-                lesson.check("marcada", booked.verb().equals("OK-300"));
+                lesson.check(lesson.text("demo.check.booked"), booked.verb().equals("OK-300"));
+                lesson.check(lesson.text("demo.check.known"), found.slice(1, 8).equals(booked.from(1)));
                 lesson.check(
-                        "o próximo coordenador sabe dela", found.slice(1, 8).equals(booked.from(1)));
-                lesson.check(
-                        "sem coordenador: lida, com a idade do dado",
+                        lesson.text("demo.check.read"),
                         degraded.slice(1, 8).equals(booked.from(1)) && degraded.size() == 9);
-                lesson.check("sem coordenador: nada muda", cancel.isError("503"));
-                lesson.check("com dois nós: desmarcada", cancelled.verb().equals("OK-301"));
+                lesson.check(lesson.text("demo.check.unchanged"), cancel.isError("503"));
+                lesson.check(
+                        lesson.text("demo.check.cancelled"), cancelled.verb().equals("OK-301"));
             }
         }
     }

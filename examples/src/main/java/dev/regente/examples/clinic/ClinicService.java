@@ -229,11 +229,11 @@ final class ClinicService implements Service {
             if (!staff && read(agenda -> agenda.data.codes(name).contains(code))) {
                 passwords.acceptOtherProof(name);
                 proof = Proof.NONE.withCode(name, code);
-                log("LOGIN", name, "código");
+                log("LOGIN", name, cluster.log().text("log.code"));
             } else {
                 Optional<String> hash = staff ? staffHash : read(agenda -> agenda.data.passwordHash(name));
                 boolean right = passwords.matches(name, request.raw(2), hash);
-                log("LOGIN", name, right ? "ok" : "falhou");
+                log("LOGIN", name, right ? "ok" : cluster.log().text("log.login-failed"));
                 Refusal.unless(right, "401", "login.wrong");
                 proof = staff ? Proof.STAFF : Proof.NONE.withPassword(name, hash.get());
             }

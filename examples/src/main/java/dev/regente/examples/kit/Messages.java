@@ -44,6 +44,11 @@ public final class Messages {
         return bundles.stream().anyMatch(bundle -> bundle.containsKey(name));
     }
 
+    /** As {@link #text}, but numbers get no separators: for tokens, ports and process ids. */
+    public String textAsPrinted(String name, Object... values) {
+        return text(name, Arrays.stream(values).map(String::valueOf).toArray());
+    }
+
     /** Returns a sentence with its values filled in. Each value is put on one line: users may have typed it. */
     public String text(String name, Object... values) {
         Object[] plain = Arrays.stream(values)

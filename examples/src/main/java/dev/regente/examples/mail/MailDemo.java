@@ -14,19 +14,19 @@ final class MailDemo {
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
         try (ClusterClient client = lesson.client()) {
-            lesson.showStep("Três nós. Ana e Bia têm conta; Ana manda dois e-mails no mesmo segundo");
+            lesson.showStep(lesson.text("demo.start"));
             client.call("CADASTRO", "Ana Primeira", "ana", PASSWORD);
             client.call("CADASTRO", "Bia Segunda", "bia", PASSWORD);
             client.login("LOGIN", "ana", PASSWORD);
             lesson.show(client.call("ENVIAR", "m1", "bia", "Um", "Corpo um"));
             lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
-            lesson.showStep("Bia recebe os dois, mas o coordenador morre antes que ela confirme");
+            lesson.showStep(lesson.text("demo.kill"));
             client.login("LOGIN", "bia", PASSWORD);
             Line first = client.call("RECEBER");
             lesson.show(first);
             int old = lesson.cluster().coordinator();
             lesson.kill(old);
-            lesson.showStep("O próximo coordenador entrega os mesmos; agora ela confirma");
+            lesson.showStep(lesson.text("demo.redeliver"));
             Line second = client.call("RECEBER");
             lesson.show(second);
             Line confirmed = client.call(
@@ -35,14 +35,15 @@ final class MailDemo {
             lesson.show(confirmed);
             Line after = client.call("RECEBER");
             lesson.show(after);
-            lesson.showStep("Ana repete um envio cuja resposta se perdeu: é o mesmo e-mail, não outro");
+            lesson.showStep(lesson.text("demo.repeat"));
             client.login("LOGIN", "ana", PASSWORD);
             lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
             List<Line> sent = client.call("ENVIADOS").lines(1);
-            lesson.check("dois e-mails, e os mesmos dos dois nós", first.size() == 4 && first.equals(second));
-            lesson.check("confirmados, saem do servidor", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
-            lesson.check("nenhum perdido, nenhum dobrado", sent.size() == 2);
-            lesson.check("outro nó coordena", lesson.cluster().coordinator() != old);
+            lesson.check(lesson.text("demo.check.same"), first.size() == 4 && first.equals(second));
+            lesson.check(
+                    lesson.text("demo.check.confirmed"), confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
+            lesson.check(lesson.text("demo.check.once"), sent.size() == 2);
+            lesson.check(lesson.text("demo.check.other"), lesson.cluster().coordinator() != old);
         }
     }
 }

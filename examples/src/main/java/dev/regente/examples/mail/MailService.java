@@ -142,7 +142,7 @@ final class MailService implements Service {
             user = null;
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
             boolean right = passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
-            cluster.log().write("LOGIN " + username + (right ? " ok" : " falhou"));
+            cluster.log().writeMessage(right ? "log.login" : "log.login-failed", username);
             if (right) {
                 user = known.orElseThrow();
                 return Line.ok("Seja Bem Vindo", user.name());
@@ -208,7 +208,7 @@ final class MailService implements Service {
             String owner = loggedInUser().username();
             List<Line> page = read(boxes -> boxes.receive(owner));
             long waiting = read(boxes -> boxes.countWaiting(owner));
-            cluster.log().write("RECEBER " + owner + " " + page.size() + " de " + waiting);
+            cluster.log().writeMessage("log.received", owner, page.size(), waiting);
             List<Object> elements = new ArrayList<>(List.of(String.valueOf(waiting)));
             elements.addAll(page);
             return Line.ok(elements.toArray());

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class AtmDemoIT {
     @Test
     void demonstrationSucceeds() {
-        assertThat(CommandRunner.run(new AtmServerCommand(), "--demo", "--password-cost", "4"))
+        assertThat(CommandRunner.run(new AtmServerCommand(), "--demo", "--lang", "en", "--password-cost", "4"))
                 .isZero();
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ClinicDemoIT {
     @Test
     void demonstrationSucceeds() {
-        assertThat(CommandRunner.run(new ClinicServerCommand(), "--demo", "--password-cost", "4"))
+        assertThat(CommandRunner.run(new ClinicServerCommand(), "--demo", "--lang", "pt", "--password-cost", "4"))
                 .isZero();
     }
 }

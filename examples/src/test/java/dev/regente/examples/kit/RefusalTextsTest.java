@@ -50,8 +50,8 @@ class RefusalTextsTest {
     }
 
     @Test
-    void everyRefusalHasASentence() throws IOException {
-        Pattern refusal = Pattern.compile("\"[45]\\d\\d\",\\s*\"([a-z0-9.-]+)\"");
+    void everyRefusalAndLogLineHasASentence() throws IOException {
+        Pattern refusal = Pattern.compile("(?:\"[45]\\d\\d\",\\s*\"|\"(?=(?:log|demo|lesson)\\.))([a-z0-9.-]+)\"");
         Set<String> shared =
                 names(EXAMPLES.resolve("src/main/resources/dev/regente/examples/kit/messages_en.properties"));
         int found = 0;

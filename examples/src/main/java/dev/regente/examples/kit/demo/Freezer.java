@@ -21,7 +21,7 @@ public final class Freezer {
 
     private void awaitEnd() {
         if (!end.isDone()) {
-            node.log().write("uma escrita está parada: o nó viu que coordena, e ainda não escreveu");
+            node.log().writeMessage("log.frozen");
             end.join();
         }
     }

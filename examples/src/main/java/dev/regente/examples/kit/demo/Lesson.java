@@ -1,14 +1,18 @@
 package dev.regente.examples.kit.demo;
 
+import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.client.ClusterClient;
+import dev.regente.examples.kit.client.LineConnection;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
+import javax.net.SocketFactory;
 
 /** A lesson on three real processes: prints each step and checks the results. */
 public final class Lesson implements AutoCloseable {
@@ -16,20 +20,28 @@ public final class Lesson implements AutoCloseable {
     private static final long TIMEOUT_MILLIS = 100_000;
 
     private final PrintStream out;
+    private final Messages texts;
     private final LocalCluster cluster;
     private final List<String> lines = new ArrayList<>();
     private boolean allPassed = true;
 
     /** Starts the cluster, with all its files in a directory that {@link #close} deletes. */
-    Lesson(Class<?> command, Path directory, int port, IntFunction<List<String>> options, PrintStream out)
+    Lesson(
+            Class<?> command,
+            Path directory,
+            int port,
+            IntFunction<List<String>> options,
+            PrintStream out,
+            Messages texts)
             throws IOException {
         this.out = out;
-        this.cluster = new LocalCluster(command, directory, NODES, port, options, this::addLine);
+        this.texts = texts;
+        this.cluster = new LocalCluster(command, directory, NODES, port, options, this::addLine, texts);
     }
 
     private synchronized void addLine(String line) {
         lines.add(line);
-        if (!line.contains(" cliente ")) { // connections of clients are not part of the lesson
+        if (!line.matches(".* cliente? .*")) { // connections of clients are not part of the lesson
             out.println("    " + line);
         }
         notifyAll();
@@ -48,6 +60,11 @@ public final class Lesson implements AutoCloseable {
         return true;
     }
 
+    /** Returns the sentence of this name in the language of the lesson, which is also that of the nodes' logs. */
+    public String text(String name, Object... values) {
+        return texts.textAsPrinted(name, values);
+    }
+
     /** Prints the heading of the next step. */
     public synchronized void showStep(String text) {
         out.println();
@@ -61,13 +78,13 @@ public final class Lesson implements AutoCloseable {
 
     /** Prints whether a check passed. */
     public synchronized void check(String what, boolean passed) {
-        show((passed ? "[ok] " : "[FALHOU] ") + what);
+        show((passed ? "[ok]" : text("lesson.failed")) + " " + what);
         allPassed &= passed;
     }
 
     /** Prints and returns whether all checks passed. */
     synchronized boolean showConclusion() {
-        showStep(allPassed ? "Tudo como prometido." : "ALGO NÃO FOI COMO PROMETIDO.");
+        showStep(text(allPassed ? "lesson.held" : "lesson.broken"));
         return allPassed;
     }
 
@@ -81,10 +98,18 @@ public final class Lesson implements AutoCloseable {
         return cluster.client();
     }
 
+    /** Connects to one node, whether it is active or not. */
+    public LineConnection connect(int node) throws IOException {
+        LineConnection connection = new LineConnection(
+                cluster.addresses().get(node - 1), SocketFactory.getDefault(), Duration.ofMillis(TIMEOUT_MILLIS));
+        connection.call("IDIOMA", texts.language());
+        return connection;
+    }
+
     /** Kills a node. */
     public void kill(int node) {
         cluster.processes().kill(node);
-        show("nó " + node + " derrubado (SIGKILL)");
+        show(text("lesson.killed", node));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.regente.examples.kit.demo;
 
 import dev.regente.examples.kit.HostPort;
+import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
-import dev.regente.examples.kit.server.LineServer;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -33,6 +33,7 @@ public final class LocalCluster implements AutoCloseable {
     private final ProcessCluster processes;
     private final List<HostPort> addresses;
     private final Consumer<String> out;
+    private final Messages texts;
     private final Set<Integer> readyNodes = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
 
@@ -48,7 +49,22 @@ public final class LocalCluster implements AutoCloseable {
     public LocalCluster(
             Class<?> command, Path logs, int nodes, int port, IntFunction<List<String>> options, Consumer<String> out)
             throws IOException {
+        this(command, logs, nodes, port, options, out, new Messages("pt", command));
+    }
+
+    /** Starts nodes whose options give them the language of {@code texts}. */
+    LocalCluster(
+            Class<?> command,
+            Path logs,
+            int nodes,
+            int port,
+            IntFunction<List<String>> options,
+            Consumer<String> out,
+            Messages texts)
+            throws IOException {
         this.out = out;
+        this.texts = texts;
+        String ready = texts.text("log.ready", "");
         addresses = IntStream.range(port, port + nodes)
                 .mapToObj(each -> new HostPort(HOST, each))
                 .toList();
@@ -62,7 +78,7 @@ public final class LocalCluster implements AutoCloseable {
             return ProcessCluster.java(List.of("-Dstdout.encoding=UTF-8"), command.getName(), words);
         });
         processes.listener((node, line) -> {
-            if (line.contains(LineServer.READY)) {
+            if (line.contains(ready)) {
                 readyNodes.add(node);
             }
             out.accept(line);
@@ -86,7 +102,7 @@ public final class LocalCluster implements AutoCloseable {
     public void start(int node) throws IOException {
         processes.start(node);
         long pid = processes.process(node).pid();
-        out.accept("nó " + node + ": " + addresses.get(node - 1) + "  pid " + pid);
+        out.accept(texts.textAsPrinted("node.started", node, addresses.get(node - 1), pid));
     }
 
     /**
@@ -102,7 +118,7 @@ public final class LocalCluster implements AutoCloseable {
                     if (!readyNodes.contains(node)) {
                         return;
                     }
-                    out.accept("nó " + node + " terminou; volta agora");
+                    out.accept(texts.text("node.restarts", node));
                     start(node);
                 }
             }
@@ -121,7 +137,12 @@ public final class LocalCluster implements AutoCloseable {
 
     /** Creates a client that knows all nodes. */
     public ClusterClient client() {
-        return new ClusterClient(addresses, TIMEOUT, SocketFactory.getDefault(), ClientCallbacks.NONE);
+        return new ClusterClient(addresses, TIMEOUT, SocketFactory.getDefault(), new ClientCallbacks() {
+            @Override
+            public String language() {
+                return texts.language();
+            }
+        });
     }
 
     /** Waits for an active node and returns its number. */

@@ -7,6 +7,7 @@ import dev.regente.election.ElectionStartException;
 import dev.regente.election.observe.TraceLog;
 import dev.regente.election.picocli.DurationConverter;
 import dev.regente.examples.kit.HostPort;
+import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.Tls;
 import dev.regente.examples.kit.server.ClusterNode;
 import dev.regente.examples.kit.server.DataFiles;
@@ -30,6 +31,7 @@ import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,8 +56,16 @@ public abstract class ServerCommand implements Callable<Integer> {
     private static final int RESTART_SECONDS = 5;
     private static final long TRACE_BYTES = 20_000_000;
     /** Options of a cluster as a whole; all others are passed on to its nodes. */
-    private static final Set<String> CLUSTER_OPTIONS =
-            Set.of("--nodes", "--port", "--data", "--trace", "--demo", "--demo-data", "--may-freeze", "--with-parent");
+    private static final Set<String> CLUSTER_OPTIONS = Set.of(
+            "--nodes",
+            "--port",
+            "--data",
+            "--trace",
+            "--demo",
+            "--demo-data",
+            "--may-freeze",
+            "--with-parent",
+            "--lang");
 
     private final String service;
     private final int defaultPort;
@@ -145,6 +155,12 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(names = "--demo", description = "Run a walk-through on three processes, and exit.")
     private boolean demo;
 
+    @Option(
+            names = "--lang",
+            paramLabel = "pt|en",
+            description = "Language of the output and the log. By default the system's with --demo, else pt.")
+    private String language;
+
     @Option(names = "--demo-data", description = "Fill an empty system with sample data.")
     private boolean demoData;
 
@@ -153,6 +169,8 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     @Option(names = "--with-parent", hidden = true, description = "End when the standard input ends.")
     private boolean withParent;
+
+    private Messages texts;
 
     /**
      * Creates a command.
@@ -190,6 +208,9 @@ public abstract class ServerCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         // the server logs by itself who leads: the library need not repeat it
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election.leader", "warn");
+        require(language == null || language.matches("pt|en"), "--lang is pt or en");
+        String usual = demo ? Locale.getDefault().getLanguage() : "pt";
+        texts = new Messages(language == null ? usual : language, getClass());
         if (demo) {
             require(id == null && peers == null, "--demo starts all nodes itself: without --id and --peers");
             require(nodes == null || nodes == Lesson.NODES, "the lesson of --demo is for " + Lesson.NODES + " nodes");
@@ -228,7 +249,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         Path shared = Files.createTempDirectory("regente-" + service);
         int first = port == null ? LocalCluster.freePort(Lesson.NODES) : port;
         mayFreeze = true;
-        try (Lesson lesson = new Lesson(getClass(), shared, first, node -> optionsOf(node, shared), console())) {
+        try (Lesson lesson = new Lesson(getClass(), shared, first, node -> optionsOf(node, shared), console(), texts)) {
             lesson.cluster().awaitCoordinatorKnown();
             runLesson(lesson);
             return lesson.showConclusion() ? 0 : 1;
@@ -240,24 +261,26 @@ public abstract class ServerCommand implements Callable<Integer> {
         Path shared = data == null ? temporary : DataFiles.createDirectory(data);
         PrintStream out = console();
         LocalCluster cluster = new LocalCluster(
-                getClass(), temporary, nodes, basePort(), node -> optionsOf(node, shared), out::println);
+                getClass(), temporary, nodes, basePort(), node -> optionsOf(node, shared), out::println, texts);
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             cluster.close();
             cluster.processes().deleteFiles();
         }));
-        out.println("clientes: regente " + service + " client --servers "
-                + cluster.addresses().stream().map(HostPort::toString).collect(Collectors.joining(",")));
-        out.println(
-                data == null ? "os dados somem no fim; para guardá-los: --data DIR" : "os dados ficam em " + shared);
+        out.println(texts.text(
+                "cluster.clients",
+                service,
+                cluster.addresses().stream().map(HostPort::toString).collect(Collectors.joining(","))));
+        out.println(texts.textAsPrinted(data == null ? "cluster.temporary" : "cluster.kept", shared));
         String kill = ProcessCluster.canPause() ? "kill -9 PID" : "taskkill /F /PID PID";
-        out.println("derrube um nó com " + kill + ": ele volta em " + RESTART_SECONDS + " s. Ctrl-C para tudo.");
+        out.println(texts.text("cluster.kill", kill, RESTART_SECONDS));
         cluster.restartEndedNodes(RESTART_SECONDS);
         return CommandLine.ExitCode.USAGE;
     }
 
     /** Returns the options for the process of a node: those typed for this command; all others have the same defaults. */
     private List<String> optionsOf(int node, Path shared) {
-        List<String> options = new ArrayList<>(List.of("--data", shared.toString(), "--demo-data"));
+        List<String> options =
+                new ArrayList<>(List.of("--data", shared.toString(), "--demo-data", "--lang", texts.language()));
         if (mayFreeze) {
             options.add("--may-freeze");
         }
@@ -301,7 +324,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                     }
                 });
         String location = store == null ? databaseFile().toString() : store;
-        try (OperationLog log = new OperationLog("n" + id, console(), nodeDirectory.resolve(service + ".log"));
+        try (OperationLog log = new OperationLog("n" + id, console(), nodeDirectory.resolve(service + ".log"), texts);
                 TraceLog traceLog = trace == null ? null : openTrace();
                 SharedStore database = new SharedStore(location, service);
                 ClusterNode node = new ClusterNode(

@@ -81,12 +81,12 @@ public final class ClusterNode implements AutoCloseable {
             return true;
         });
         activeLead = lead;
-        log.write("este nó é o coordenador, token " + lead.token());
+        log.writeMessage("log.elected", lead.token());
     }
 
     private void deactivate(Lead lead, RevokeReason reason) {
         activeLead = null;
-        log.write("este nó deixou de ser o coordenador (" + reason + "), token " + lead.token());
+        log.writeMessage("log.revoked", reason, lead.token());
     }
 
     private Lead requireLead() {
@@ -129,10 +129,10 @@ public final class ClusterNode implements AutoCloseable {
             try {
                 return store.write(lead.token(), work);
             } catch (StaleTokenException e) {
-                log.write("ESCRITA RECUSADA: " + e.getMessage());
+                log.writeMessage("log.refused", e.getMessage());
                 throw notActive();
             } catch (Sql.Failure e) {
-                log.write("o armazenamento falhou: " + e.getMessage());
+                log.writeMessage("log.store-failed", e.getMessage());
                 throw Refusal.unknownOutcome();
             }
         }
@@ -155,7 +155,7 @@ public final class ClusterNode implements AutoCloseable {
         try {
             return store.read(work);
         } catch (Sql.Failure e) {
-            log.write("o armazenamento falhou: " + e.getMessage());
+            log.writeMessage("log.store-failed", e.getMessage());
             throw new Refusal("503", "no-store");
         }
     }

@@ -31,9 +31,6 @@ import javax.net.ssl.SSLSocketFactory;
  * maximum number of connections is reached, the server closes the connection that has been idle longest without a login.
  */
 public final class LineServer implements AutoCloseable {
-    /** The beginning of the log entry after which clients can connect. */
-    public static final String READY = "servidor aguardando clientes em ";
-
     private static final int BACKLOG = 512;
     private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
     private static final long DRAIN_SECONDS = 2;
@@ -110,7 +107,7 @@ public final class LineServer implements AutoCloseable {
     public LineServer start(Supplier<Session> newFactory, BiFunction<Session, Line, Line> newHandler) {
         sessionFactory = newFactory;
         handler = newHandler;
-        log.write(READY + socket.getInetAddress().getHostAddress() + ":" + socket.getLocalPort());
+        log.writeMessage("log.ready", socket.getInetAddress().getHostAddress() + ":" + socket.getLocalPort());
         acceptor.start();
         return this;
     }
@@ -121,7 +118,7 @@ public final class LineServer implements AutoCloseable {
                 addConnection(socket.accept());
             } catch (IOException | RuntimeException e) { // for example, no file descriptor is free
                 if (!socket.isClosed()) {
-                    log.write("conexão recusada pelo sistema; nova tentativa");
+                    log.writeMessage("log.accept-failed");
                     LockSupport.parkNanos(RETRY_NANOS);
                 }
             }
@@ -170,7 +167,7 @@ public final class LineServer implements AutoCloseable {
             socket.close();
             acceptor.join(); // until it ends, the system keeps the port
         } catch (IOException e) {
-            log.write("ao fechar: " + e.getMessage());
+            log.writeMessage("log.close-failed", e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -196,7 +193,7 @@ public final class LineServer implements AutoCloseable {
         @Override
         public void run() {
             String peer = client.getInetAddress().getHostAddress() + ":" + client.getPort();
-            log.write("cliente " + peer + " conectado");
+            log.writeMessage("log.connected", peer);
             try (client) {
                 client.setTcpNoDelay(true);
                 Socket stream = tls.isPresent() ? tls.get().createSocket(client, null, true) : client;
@@ -206,7 +203,7 @@ public final class LineServer implements AutoCloseable {
                 // the client disconnected or was too slow
             } finally {
                 openConnections.remove(this);
-                log.write("cliente " + peer + " desconectado");
+                log.writeMessage("log.disconnected", peer);
             }
         }
 
@@ -240,7 +237,7 @@ public final class LineServer implements AutoCloseable {
             } catch (Refusal refusal) {
                 return refusal.toLine(texts);
             } catch (RuntimeException e) {
-                log.write("erro interno: " + e);
+                log.writeMessage("log.error", e);
                 return Refusal.unknownOutcome().toLine(texts);
             }
         }
@@ -268,7 +265,7 @@ public final class LineServer implements AutoCloseable {
             try {
                 client.close();
             } catch (IOException e) {
-                log.write("ao fechar: " + e.getMessage());
+                log.writeMessage("log.close-failed", e.getMessage());
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.regente.examples.kit.server;
 
+import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.PlainText;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -24,7 +25,13 @@ public final class OperationLog implements AutoCloseable {
     private final String node;
     private final PrintStream screen;
     private final Path file;
+    private final Messages texts;
     private boolean closed;
+
+    /** Creates a log in Portuguese. */
+    public OperationLog(String node, PrintStream screen, Path file) {
+        this(node, screen, file, new Messages("pt", Messages.class));
+    }
 
     /**
      * Creates a log.
@@ -33,10 +40,21 @@ public final class OperationLog implements AutoCloseable {
      * @param screen receives each line
      * @param file receives each line; when it is full, it is renamed to {@code FILE.old} and a new one begins
      */
-    public OperationLog(String node, PrintStream screen, Path file) {
+    public OperationLog(String node, PrintStream screen, Path file, Messages texts) {
+        this.texts = texts;
         this.node = node;
         this.screen = screen;
         this.file = file;
+    }
+
+    /** Returns the sentence of this name in the language of the log. */
+    public String text(String name, Object... values) {
+        return texts.textAsPrinted(name, values);
+    }
+
+    /** Writes the sentence of this name. */
+    public void writeMessage(String name, Object... values) {
+        write(text(name, values));
     }
 
     /** Writes a line. The text may contain input of clients: control characters are removed, and a long text is cut. */
@@ -54,7 +72,7 @@ public final class OperationLog implements AutoCloseable {
             Files.writeString(
                     file, line + System.lineSeparator(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
-            screen.println("o registro em " + file + " falhou: " + e.getMessage());
+            screen.println(text("log.file-failed", file, e.getMessage()));
         }
     }
 

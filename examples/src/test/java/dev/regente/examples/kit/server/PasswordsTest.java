@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BrokenBarrierException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,7 @@ class PasswordsTest {
         Passwords slow = new Passwords(8, () -> 5);
         int guessers = 20;
         CyclicBarrier together = new CyclicBarrier(guessers);
+        List<Refusal> refusals = new CopyOnWriteArrayList<>();
         AtomicInteger answered = new AtomicInteger();
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < guessers; i++) {
@@ -68,7 +70,7 @@ class PasswordsTest {
                 } catch (InterruptedException | BrokenBarrierException e) {
                     throw new IllegalStateException(e);
                 } catch (Refusal e) {
-                    assertThat(e).hasMessageContaining("acesso bloqueado");
+                    refusals.add(e);
                 }
             }));
         }
@@ -77,6 +79,7 @@ class PasswordsTest {
             thread.join();
         }
         assertThat(answered.get()).as("five, and one that was on its way").isBetween(5, 6);
+        assertThat(refusals).isNotEmpty().allSatisfy(e -> assertThat(e).hasMessageContaining("password.locked"));
     }
 
     @Test
