@@ -2,7 +2,7 @@
  * Leader election among a few servers: start with {@link dev.regente.election.Election}. What is exported here is what
  * embedding code may use; all other packages are inside and change without notice.
  */
-@SuppressWarnings("module") // the starter is built later
+@SuppressWarnings("module") // the simulator is built later
 module dev.regente.election {
     requires org.slf4j;
     // each only for what is named after it: without it, the rest works
@@ -20,7 +20,36 @@ module dev.regente.election {
     exports dev.regente.election.observe;
     exports dev.regente.election.schedule;
     exports dev.regente.election.tls;
-    // the starter shares the queue of the log
-    exports dev.regente.election.loop to
-            dev.regente.election.spring;
+
+    // for the simulator, which runs the kernels and reads their state
+    opens dev.regente.election.bully to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.clocks to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.confirmation to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.files to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.kernel to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.lease.kernel to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.protocol to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.random to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.recording to
+            dev.regente.sim,
+            dev.regente.sim.core;
+    opens dev.regente.election.ring to
+            dev.regente.sim,
+            dev.regente.sim.core;
 }

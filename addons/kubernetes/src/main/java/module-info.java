@@ -2,7 +2,6 @@
 module dev.regente.election.kubernetes {
     requires transitive dev.regente.election;
     requires com.fasterxml.jackson.databind;
-    requires org.slf4j;
     requires org.yaml.snakeyaml;
     requires static org.jspecify;
 

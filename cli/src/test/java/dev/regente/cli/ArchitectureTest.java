@@ -31,6 +31,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -303,12 +304,7 @@ class ArchitectureTest {
     /** The compiler's lint "exports" is off here, because it reports an optional annotation as a leak. */
     @Test
     void exportedApiHasNoInternalTypes() throws IOException {
-        Path module = Checkout.ROOT.resolve("election-lib/src/main/java/module-info.java");
-        Set<String> exported = Pattern.compile("exports ([\\w.]+);")
-                .matcher(Files.readString(module))
-                .results()
-                .map(found -> found.group(1))
-                .collect(Collectors.toSet());
+        Set<String> exported = libraryPackages("exports");
         List<String> leaks = main.stream()
                 .filter(type -> exported.contains(type.getPackageName()) && isPublicApi(type))
                 .flatMap(type -> type.getCodeUnits().stream())
@@ -322,6 +318,34 @@ class ArchitectureTest {
                 .toList();
         assertThat(exported).contains("dev.regente.election");
         assertThat(leaks).isEmpty();
+    }
+
+    private static Set<String> libraryPackages(String directives) throws IOException {
+        Path module = Checkout.ROOT.resolve("election-lib/src/main/java/module-info.java");
+        return Pattern.compile("(?:" + directives + ") ([\\w.]+)(;| to)")
+                .matcher(Files.readString(module))
+                .results()
+                .map(found -> found.group(1))
+                .collect(Collectors.toSet());
+    }
+
+    /** On the module path, any other use ends in an {@link IllegalAccessError}. */
+    @ParameterizedTest
+    @CsvSource({"addons, exports", "simulator/core, exports|opens", "simulator/tools, exports|opens"})
+    void publishedJarsUseOnlyWhatLibraryGivesThem(String directory, String directives) throws IOException {
+        Set<String> allowed = libraryPackages(directives);
+        noClasses()
+                .that(areBuiltIn(directory))
+                .should()
+                .dependOnClassesThat(areBuiltIn("election-lib")
+                        .and(DescribedPredicate.not(resideInAnyPackage(allowed.toArray(String[]::new)))))
+                .check(main);
+    }
+
+    private static DescribedPredicate<JavaClass> areBuiltIn(String directory) {
+        return DescribedPredicate.describe("are built in " + directory, type -> type.getSource()
+                .filter(source -> Path.of(source.getUri()).startsWith(Checkout.ROOT.resolve(directory)))
+                .isPresent());
     }
 
     private static boolean isPublicApi(JavaClass type) {

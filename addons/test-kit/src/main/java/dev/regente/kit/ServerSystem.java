@@ -50,7 +50,7 @@ record ServerSystem(
     public SystemRun open(Scenario scenario) {
         SystemRun election = new ElectionSystem().open(scenario);
         Program program =
-                new Wired(asksFirst ? withDraining((ElectionProgram) election.program()) : election.program());
+                new Wired(asksFirst ? ((ElectionProgram) election.program()).withDraining() : election.program());
         List<Checker> checkers = new ArrayList<>(election.checkers());
         // keeps what the library promises its users: one holder for each token, an agreed leader in the end
         checkers.removeIf(checker -> !(checker instanceof ElectionChecks));
@@ -86,12 +86,6 @@ record ServerSystem(
                 return election.report(world);
             }
         };
-    }
-
-    /** Returns the program with elections that ask the server before each hand-off. */
-    private static Program withDraining(ElectionProgram program) {
-        return new ElectionProgram(
-                node -> program.settings().apply(node).withDraining(true), program.removed(), program.nomination());
     }
 
     /** Runs both kernels on each node, connected like an election and its attachment in production. */

@@ -1,5 +1,6 @@
 package dev.regente.election.kubernetes;
 
+import dev.regente.election.observe.QueuedLog;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -12,7 +13,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.LoggerFactory;
 
 /** Chooses the proxy for an API server from {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}, by the rules of client-go. */
 final class Proxies {
@@ -41,7 +41,7 @@ final class Proxies {
         } catch (URISyntaxException | IllegalArgumentException e) {
             // reported below, without the text: it may contain a password
         }
-        LoggerFactory.getLogger(KubernetesLeases.class)
+        QueuedLog.of(KubernetesLeases.class)
                 .warn(
                         "{} is no URL like http://host:port without a password: connecting to {} directly",
                         variable,

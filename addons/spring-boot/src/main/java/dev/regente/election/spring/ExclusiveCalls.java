@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobLock;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 
 /** Keeps the scheduler's calls of a method without slots, such as one with {@code fixedDelay}, from running beside an old leader's. */
 final class ExclusiveCalls {
-    private static final Log LOG = Log.of(LeaderOnly.class);
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     /** The class of SQL states for a missing table or a missing right. */
     private static final String NO_ACCESS = "42";
 

@@ -4,7 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The row is a {@link Slot}, so that tables need no new column: its time is the load, and a claim is not done and has a random token.
  */
 final class GroupBalancer {
-    private static final Log LOG = Log.of(LeaderOnly.class).queued();
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** A claim that has been read this often is ignored: its instance may have died. */
     private static final int READS_OF_CLAIM = 4;
 

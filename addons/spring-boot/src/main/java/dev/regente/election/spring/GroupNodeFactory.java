@@ -5,7 +5,7 @@ import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionNode;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
  * ones, and it opens no port: groups need no change of a firewall, and work beside instances that know nothing of them.
  */
 final class GroupNodeFactory {
-    private static final Log LOG = Log.of(LeaderOnly.class);
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     /** The lease of a majority is too short for a database. */
     private static final Duration LEAST_LEASE_BESIDE_MAJORITY = Duration.ofSeconds(3);
 

@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
@@ -21,7 +21,7 @@ import org.springframework.util.StringValueResolver;
 
 /** Creates the jobs of {@link LeaderOnly} methods that have a schedule with fixed times, and gives each a name of its own. */
 final class JobFactory {
-    private static final Log LOG = Log.of(LeaderOnly.class);
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
     private final Supplier<@Nullable SlotStore> stores;
     private final StringValueResolver properties;

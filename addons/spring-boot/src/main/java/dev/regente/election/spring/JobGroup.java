@@ -4,7 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The {@link LeaderOnly} work that has one leader. Before this node gives up that leadership, none begins, and what runs ends. */
 final class JobGroup {
-    private static final Log LOG = Log.of(LeaderOnly.class).queued();
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** Work that ends in this time is not worth a line in the log. */
     private static final Duration SHORT = Duration.ofMillis(200);
 

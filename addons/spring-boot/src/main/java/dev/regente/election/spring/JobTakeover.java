@@ -3,7 +3,7 @@ package dev.regente.election.spring;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * decrease. Used by one thread at a time.
  */
 final class JobTakeover {
-    private static final Log LOG = Log.of(LeaderOnly.class);
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     private static final Duration LATE = Duration.ofSeconds(1);
     /** After this time an open slot may have been interrupted. If its run goes on, the job's lock makes the next one wait. */
     private static final Duration LONG_RUN = Duration.ofMinutes(1);

@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.Lifecycle;
@@ -12,7 +12,7 @@ import org.springframework.context.SmartLifecycle;
  * neither the election nor the stop of other components. Used by one thread at a time.
  */
 final class LeaderOnlyComponent {
-    private static final Log LOG = Log.of(LeaderOnly.class).queued();
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
 
     private final String name;
     private final Lifecycle bean;

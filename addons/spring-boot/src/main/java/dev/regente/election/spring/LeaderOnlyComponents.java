@@ -5,7 +5,7 @@ import dev.regente.election.Eligibility;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Safety;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,7 +27,7 @@ import org.springframework.context.SmartLifecycle;
 final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     static final String BEAN_NAME = "regenteComponents";
 
-    private static final Log LOG = Log.of(LeaderOnly.class).queued();
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
     /** Not every election announces its changes: a fake one in a test does not. */
     private static final Duration POLL = Duration.ofMillis(100);
 

@@ -4,7 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
-import dev.regente.election.loop.Log;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobListener;
 import dev.regente.election.schedule.ScheduledJob;
 import java.lang.reflect.Method;
@@ -31,7 +31,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * those that run have ended.
  */
 final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
-    private static final Log LOG = Log.of(LeaderOnly.class);
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
     private final JobGroups groups;
     private final JobListener listener;

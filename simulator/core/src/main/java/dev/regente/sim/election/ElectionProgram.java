@@ -26,6 +26,11 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
     /** The name of the election's kernel on each node. */
     public static final String PART = "election";
 
+    /** Returns this program with elections that ask the server before each leadership transfer. */
+    public ElectionProgram withDraining() {
+        return new ElectionProgram(node -> settings.apply(node).withDraining(true), removed, nomination);
+    }
+
     @Override
     public List<Part<?>> parts(NodeId node) {
         ElectionSettings own = settings.apply(node);

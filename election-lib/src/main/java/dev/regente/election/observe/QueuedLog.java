@@ -1,0 +1,46 @@
+package dev.regente.election.observe;
+
+import dev.regente.election.loop.Log;
+
+/**
+ * A logger for code that must not wait for a blocked appender, such as {@code onRevoked}. On a thread of a node, a line is formatted at
+ * the call and passes through the library's bounded queue, which counts the lines that it drops; other threads log directly. Names and
+ * arguments are those of SLF4J. Thread-safe.
+ */
+public final class QueuedLog {
+    private final Log log;
+
+    private QueuedLog(Log log) {
+        this.log = log;
+    }
+
+    /** Returns the log with the name of this class. */
+    public static QueuedLog of(Class<?> type) {
+        return new QueuedLog(Log.of(type));
+    }
+
+    /** Returns the same log, which queues the lines of all threads. */
+    public QueuedLog onAllThreads() {
+        return new QueuedLog(log.queued());
+    }
+
+    /** Logs at the level DEBUG. */
+    public void debug(String format, Object... arguments) {
+        log.debug(format, arguments);
+    }
+
+    /** Logs at the level INFO. */
+    public void info(String format, Object... arguments) {
+        log.info(format, arguments);
+    }
+
+    /** Logs at the level WARN. */
+    public void warn(String format, Object... arguments) {
+        log.warn(format, arguments);
+    }
+
+    /** Logs at the level ERROR. */
+    public void error(String format, Object... arguments) {
+        log.error(format, arguments);
+    }
+}
