@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -25,24 +26,69 @@ public final class Main {
     /** A command: its name, its class, and a short description. */
     record Command(String name, String className, String summary) {}
 
-    static final List<Command> COMMANDS = List.of(
-            new Command("demo", "dev.regente.cli.DemoCommand", "a whole cluster on this machine, with failures"),
-            new Command("node", "dev.regente.cli.NodeCommand", "a node of a leader election, without an application"),
-            new Command("run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
-            new Command("key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"),
-            new Command("server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),
-            new Command("sales", "dev.regente.sales.client.SalesCommand", "the sales client"),
-            new Command("atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
-            new Command(
-                    "mail", "dev.regente.examples.mail.MailCommand", "e-mail: an example of a single active worker"),
-            new Command(
-                    "clinic", "dev.regente.examples.clinic.ClinicCommand", "appointments: an example of degraded mode"),
-            new Command("sim", "dev.regente.cli.SimulatorCommand", "the simulator"),
-            new Command("lab", "dev.regente.labs.LabCommand", "assignments for courses, which grade themselves"),
-            new Command("bench", "dev.regente.bench.BenchCommand", "failover times and costs of real processes"),
-            new Command("manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
-            new Command(
-                    "completion", "dev.regente.cli.CompletionCommand", "lets the shell complete commands and options"));
+    /** Commands that the usage lists under one heading. */
+    private record Group(String heading, List<Command> commands) {}
+
+    private static final List<Group> GROUPS = List.of(
+            new Group(
+                    "Leader election",
+                    List.of(
+                            new Command("run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
+                            new Command(
+                                    "node",
+                                    "dev.regente.cli.NodeCommand",
+                                    "a node of a leader election, without an application"),
+                            new Command("key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"))),
+            new Group(
+                    "The sales system",
+                    List.of(
+                            new Command(
+                                    "demo",
+                                    "dev.regente.cli.DemoCommand",
+                                    "a whole cluster on this machine, with failures"),
+                            new Command(
+                                    "server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),
+                            new Command(
+                                    "sales",
+                                    "dev.regente.sales.client.SalesCommand",
+                                    "the sales client: sales, imports, reports"))),
+            new Group(
+                    "Courses and research",
+                    List.of(
+                            new Command("sim", "dev.regente.cli.SimulatorCommand", "the simulator and its playground"),
+                            new Command(
+                                    "lab",
+                                    "dev.regente.labs.LabCommand",
+                                    "assignments for courses, which grade themselves"),
+                            new Command(
+                                    "bench",
+                                    "dev.regente.bench.BenchCommand",
+                                    "failover times and costs of real processes"))),
+            new Group(
+                    "Example servers",
+                    List.of(
+                            new Command(
+                                    "atm",
+                                    "dev.regente.examples.atm.AtmCommand",
+                                    "a cash machine: an example of fencing"),
+                            new Command(
+                                    "mail",
+                                    "dev.regente.examples.mail.MailCommand",
+                                    "e-mail: an example of a single active worker"),
+                            new Command(
+                                    "clinic",
+                                    "dev.regente.examples.clinic.ClinicCommand",
+                                    "appointments: an example of degraded mode"))),
+            new Group(
+                    "Help",
+                    List.of(
+                            new Command("manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
+                            new Command(
+                                    "completion",
+                                    "dev.regente.cli.CompletionCommand",
+                                    "lets the shell complete commands and options"))));
+
+    static final List<Command> COMMANDS = commands();
 
     /** The commands that run a server, some of them with more arguments. */
     private static final Set<String> SERVERS = Set.of("node", "server", "atm", "mail", "clinic");
@@ -54,6 +100,14 @@ public final class Main {
     private static final String ADDRESS_CACHE_SECONDS = "sun.net.inetaddr.ttl";
 
     private Main() {}
+
+    private static List<Command> commands() {
+        List<Command> all = new ArrayList<>();
+        for (Group group : GROUPS) { // a stream would delay every start
+            all.addAll(group.commands());
+        }
+        return List.copyOf(all);
+    }
 
     /** Runs the command and ends the process with its exit code. */
     public static void main(String[] args) {
@@ -188,7 +242,8 @@ public final class Main {
                 return configure(line, "regente " + name).execute(rest);
             }
         }
-        err.println("regente: no command is named " + name + "; regente --help lists them");
+        err.println("regente: no command is named " + oneLine(name)
+                + Suggestions.forCommand(name).orElse("; regente --help lists them"));
         return ExitCode.USAGE;
     }
 
@@ -230,8 +285,8 @@ public final class Main {
                     CommandLine failed = e.getCommandLine();
                     String full = failed.getCommandSpec().qualifiedName();
                     failed.getErr()
-                            .println(full + ": " + missingOptionsFile(e, args).orElse(oneLine(e.getMessage())) + "; "
-                                    + full + " --help explains");
+                            .println(full + ": " + missingOptionsFile(e, args).orElse(oneLine(e.getMessage()))
+                                    + Suggestions.forSubcommand(e).orElse("; " + full + " --help explains"));
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, failed, parsed) -> {
@@ -270,12 +325,24 @@ public final class Main {
     }
 
     static String usage() {
-        StringBuilder text = new StringBuilder("usage: regente COMMAND [options]\n\n");
-        for (Command command : COMMANDS) {
-            text.append(String.format("  %-10s %s%n", command.name(), command.summary()));
+        StringBuilder text = new StringBuilder("""
+                usage: regente COMMAND [options]
+
+                Regente is leader election for Java, with the Bully and Ring algorithms; a sales
+                system that elects its coordinator with it; and a deterministic simulator.
+
+                Try first:
+                  regente demo                                    kill the leader, lose no sale
+                  regente sim playground --out playground.html    elections in your browser
+                """);
+        for (Group group : GROUPS) {
+            text.append('\n').append(group.heading()).append(":\n");
+            for (Command command : group.commands()) {
+                text.append(String.format("  %-10s %s", command.name(), command.summary()))
+                        .append('\n');
+            }
         }
-        return text.append(
-                        "\nregente COMMAND --help tells the options of one command; regente --version the version.\n")
+        return text.append("\nregente COMMAND --help lists the options of a command, regente --version the version.\n")
                 .toString();
     }
 }

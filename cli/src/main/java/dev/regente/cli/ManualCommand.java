@@ -44,8 +44,18 @@ public final class ManualCommand implements Callable<Integer> {
         return Stream.of(launchers.resolveSibling("manual"), launchers.resolve("release/site/target/site"))
                 .filter(site -> Files.exists(site.resolve("hashmap.json")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("only a released archive contains the site; read"
-                        + " docs/README.md, or in a clone build the site with release/site/build"));
+                .orElseThrow(() -> new IllegalArgumentException(withoutSite(launchers)));
+    }
+
+    /** The Markdown is beside the launcher in a clone, one level up in an archive, and with the other documents in Debian. */
+    private static String withoutSite(Path launchers) {
+        Path first = Stream.of("docs", "../docs", "../../doc/regente/docs")
+                .map(docs -> launchers.resolve(docs + "/README.md").normalize())
+                .filter(Files::exists)
+                .findFirst()
+                .orElse(Path.of("docs/README.md"));
+        return "the site is not built; the same pages are in Markdown, beginning with " + first
+                + "; in a clone, release/site/build builds the site";
     }
 
     static Server serve(Path site, int port) throws Exception {

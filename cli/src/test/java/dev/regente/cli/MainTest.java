@@ -20,6 +20,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -73,6 +75,37 @@ class MainTest {
         assertThat(run("frobnicate", "--loud")).isEqualTo(2);
         assertThat(text(err).lines())
                 .containsExactly("regente: no command is named frobnicate; regente --help lists them");
+    }
+
+    @Test
+    void usageSaysWhatRegenteIsAndListsEveryCommand() {
+        assertThat(Main.usage()).contains("Bully and Ring", "Try first:", "Example servers:");
+        assertThat(Main.COMMANDS)
+                .allSatisfy(command -> assertThat(Main.usage()).contains("\n  " + command.name() + " "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "dmeo, demo",
+        "Sim, sim",
+        "servr, server",
+        "import, sales import",
+        "playground, sim playground",
+        "playgroud, sim playground",
+        "explore, sim explore",
+        "version, --version",
+        "sim rnu, sim run",
+        "sales improt x.csv, sales import"
+    })
+    void mistypedCommandGetsASuggestion(String typed, String meant) {
+        PrintStream console = System.err;
+        System.setErr(stream(err));
+        try {
+            assertThat(run(typed.split(" "))).isEqualTo(2);
+        } finally {
+            System.setErr(console);
+        }
+        assertThat(text(err).lines()).singleElement().asString().endsWith("; did you mean \"regente " + meant + "\"?");
     }
 
     @TestFactory

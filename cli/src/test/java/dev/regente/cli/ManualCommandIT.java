@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import org.eclipse.jetty.server.Server;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ManualCommandIT {
     @TempDir
@@ -40,11 +42,14 @@ class ManualCommandIT {
         }
     }
 
-    @Test
-    void namesTheMarkdownIfThereIsNoSite() {
+    @ParameterizedTest
+    @CsvSource({"clone, clone/docs", "archive/bin, archive/docs", "share/regente/bin, share/doc/regente/docs"})
+    void namesTheMarkdownIfThereIsNoSite(String launchers, String docs) throws Exception {
+        Path first =
+                Files.createFile(Files.createDirectories(archive.resolve(docs)).resolve("README.md"));
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ManualCommand.site(archive.resolve("bin")))
-                .withMessageContaining("docs/README.md");
+                .isThrownBy(() -> ManualCommand.site(archive.resolve(launchers)))
+                .withMessageContaining(first.toString());
     }
 
     private static HttpResponse<String> get(Server server, String path) throws Exception {

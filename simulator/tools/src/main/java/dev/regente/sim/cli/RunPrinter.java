@@ -14,8 +14,10 @@ import dev.regente.sim.scenario.Units;
 import dev.regente.sim.stats.RunReport;
 import java.io.PrintWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Prints the result of a run, for people and for programs. */
@@ -40,7 +42,7 @@ final class RunPrinter {
 
     static void figures(ScenarioRun.Outcome outcome, PrintWriter out) {
         outcome.traffic().byType().forEach((type, count) -> out.printf("  %-18s %s%n", type, count));
-        outcome.report().forEach((key, value) -> out.printf("  %-18s %s%n", key, value));
+        outcome.report().forEach((key, value) -> figure(key, value, out));
         outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), out));
         withoutEffect(outcome.scenario()).forEach(out::println);
         outcome.missedFaults().stream()
@@ -53,6 +55,33 @@ final class RunPrinter {
         if (outcome.held()) {
             out.println("all held");
         }
+    }
+
+    /** Prints nothing for a figure that was not measured, and a line for each entry of a list. */
+    private static void figure(String name, Object value, PrintWriter out) {
+        if (value instanceof Collection<?> entries && !entries.isEmpty()) {
+            String label = name;
+            for (Object entry : entries) {
+                out.printf("  %-18s %s%n", label, words(entry));
+                label = "";
+            }
+        } else if (value != null) {
+            out.printf("  %-18s %s%n", name, words(value));
+        }
+    }
+
+    private static String words(Object value) {
+        Stream<String> parts;
+        if (value instanceof Map<?, ?> map) {
+            parts = map.entrySet().stream()
+                    .filter(entry -> entry.getValue() != null)
+                    .map(entry -> entry.getKey() + " " + words(entry.getValue()));
+        } else if (value instanceof Collection<?> entries) {
+            parts = entries.stream().map(RunPrinter::words);
+        } else {
+            return String.valueOf(value);
+        }
+        return parts.reduce((one, next) -> one + ", " + next).orElse("none");
     }
 
     static void print(List<Expectations.Result> expectations, PrintWriter out) {

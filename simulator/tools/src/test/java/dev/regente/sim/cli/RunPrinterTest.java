@@ -1,0 +1,55 @@
+package dev.regente.sim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The summary of {@code sim run} for people. */
+class RunPrinterTest extends CommandTest {
+    @TempDir
+    Path directory;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cluster: { algorithm: bully }, faults: [{ at: 1s, crash: leader }]",
+                "cluster: { algorithm: database }, workload: { app: register }",
+                "cluster: { algorithm: ring, safety: classic, heartbeat: off }",
+                "cluster: { nodes: 3, down: [2, 3] }"
+            })
+    void summaryHasNoRawValues(String keys) throws Exception {
+        sim(
+                "run",
+                Files.writeString(directory.resolve("a.yaml"), "{ until: 3s, " + keys + " }")
+                        .toString());
+        assertThat(out.toString()).contains("leaders", "all held").doesNotContain("null", "{", "[", "=");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"README.md", "README.pt-BR.md"})
+    void scenarioOfTheReadmePrintsWhatItShows(String page) throws Exception {
+        String text = Files.readString(Path.of(System.getProperty("regente.home"), page));
+        List<String> blocks = Pattern.compile("(?s)```yaml\n(.*?)```.*?sim run split.yaml\n(.*?)```")
+                .matcher(text)
+                .results()
+                .map(found -> List.of(found.group(1), found.group(2)))
+                .findFirst()
+                .orElseThrow();
+        assertThat(sim(
+                        "run",
+                        Files.writeString(directory.resolve("split.yaml"), blocks.get(0))
+                                .toString()))
+                .isZero();
+        assertThat(out.toString().lines())
+                .containsSubsequence(blocks.get(1)
+                        .lines()
+                        .filter(line -> !line.contains("..."))
+                        .toList());
+    }
+}
