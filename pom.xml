@@ -25,29 +25,15 @@
     </developer>
   </developers>
 
+  <!-- The library and its add-ons. All other modules are in the profile "products". -->
   <modules>
     <module>release/bom</module>
-    <module>testing/support</module>
     <module>election-lib</module>
     <module>addons/micrometer</module>
     <module>addons/picocli</module>
     <module>addons/testing</module>
-    <module>addons/spring-boot</module>
-    <module>simulator/core</module>
-    <module>testing/pages</module>
-    <module>simulator/tools</module>
-    <module>simulator/playground</module>
-    <module>addons/test-kit</module>
     <module>addons/kubernetes</module>
-    <module>simulator/labs</module>
-    <module>sales-file</module>
-    <module>sales-server</module>
-    <module>simulator/sales</module>
-    <module>sales-client</module>
-    <module>examples</module>
-    <module>benchmarks</module>
-    <module>cli</module>
-    <module>release/archives</module>
+    <module>addons/spring-boot</module>
   </modules>
 
   <properties>
@@ -56,8 +42,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- The Java program that runs the tests; compiling always uses the JDK that runs Maven. -->
     <jvm>${java.home}/bin/java</jvm>
-    <!-- The launcher's first build leaves Error Prone out: it takes most of the time, and this is no check. -->
-    <compiler.checks>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringConcatToTextBlock:OFF ${compiler.checks.idle}</compiler.checks>
+    <!-- Error Prone takes longer than compiling and testing together, so only the profile "thorough" runs it. This option does nothing. -->
+    <compiler.checks>-XDunchecked</compiler.checks>
+    <compiler.checks.all>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:StringSplitter:OFF -Xep:MissingSummary:OFF -Xep:InlineMeSuggester:OFF -Xep:StringConcatToTextBlock:OFF ${compiler.checks.idle}</compiler.checks.all>
     <!-- For libraries and annotations that no code here uses: each would look at all of it, and they take a tenth of the time. -->
     <compiler.checks.idle>-Xep:ForOverride:OFF -Xep:Immutable:OFF -Xep:CompileTimeConstant:OFF -Xep:RestrictedApi:OFF -Xep:InlineMeInliner:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:JodaToSelf:OFF -Xep:JodaDateTimeConstants:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF -Xep:ParameterName:OFF -Xep:DirectInvocationOnMock:OFF -Xep:IncompatibleArgumentType:OFF -Xep:FutureTransformAsync:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:LiteProtoToString:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:FloggerArgumentToString:OFF -Xep:JodaPlusMinusLong:OFF -Xep:CheckNotNullMultipleTimes:OFF</compiler.checks.idle>
     <!-- true: searches and sweeps of minutes or hours take part in the tests. -->
@@ -73,6 +60,11 @@
     <regente.order>alphabetical</regente.order>
     <!-- Tests wait and start more than they calculate: the quick compiler alone, and a collector without threads. -->
     <regente.test.jvm>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</regente.test.jvm>
+    <!-- The quick build prints failures and totals. Each class's result and output are in target/surefire-reports. -->
+    <surefire.printSummary>false</surefire.printSummary>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- The phase of the checks of format and released API. -->
+    <regente.checks.phase>verify</regente.checks.phase>
     <!-- No second try: a test that sometimes fails has found a defect, its own or the product's. -->
     <surefire.rerunFailingTestsCount>0</surefire.rerunFailingTestsCount>
     <!-- Only what is a module itself is documented as one: the others use what it does not export. -->
@@ -442,6 +434,7 @@
           <executions>
             <execution>
               <id>released-api</id>
+              <phase>${regente.checks.phase}</phase>
               <goals>
                 <goal>cmp</goal>
               </goals>
@@ -487,6 +480,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
           <version>3.21.0</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.6.2</version>
         </plugin>
       </plugins>
     </pluginManagement>
@@ -552,6 +550,7 @@
           <properties>
             <configurationParameters>
               junit.jupiter.execution.timeout.default = 10 m
+              jqwik.reporting.onlyFailures = true
             </configurationParameters>
           </properties>
           <includes>
@@ -580,42 +579,10 @@
         <executions>
           <execution>
             <id>format</id>
-            <phase>verify</phase>
+            <phase>${regente.checks.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
-        <executions>
-          <execution>
-            <id>rules</id>
-            <goals>
-              <goal>enforce</goal>
-            </goals>
-            <configuration>
-              <rules>
-                <requireJavaVersion>
-                  <version>[17,)</version>
-                  <message>Regente needs a JDK 17 or later.</message>
-                </requireJavaVersion>
-                <requireMavenVersion>
-                  <version>[3.8,)</version>
-                </requireMavenVersion>
-                <requirePluginVersions/>
-                <requireUpperBoundDeps/>
-                <bannedDependencies>
-                  <excludes>
-                    <exclude>net.jqwik:*:[1.9.4,)</exclude>
-                  </excludes>
-                  <message>jqwik stays at 1.9.3: later releases changed their terms of use.</message>
-                </bannedDependencies>
-              </rules>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -623,6 +590,75 @@
   </build>
 
   <profiles>
+    <!-- mvn install -Dregente.lean=library: only the modules above, without tests and checks -->
+    <profile>
+      <id>library</id>
+      <activation>
+        <property>
+          <name>regente.lean</name>
+          <value>library</value>
+        </property>
+      </activation>
+      <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <regente.checks.phase>none</regente.checks.phase>
+        <regente.library.only>true</regente.library.only>
+      </properties>
+    </profile>
+    <profile>
+      <id>products</id>
+      <activation>
+        <property>
+          <name>regente.lean</name>
+          <value>!library</value>
+        </property>
+      </activation>
+      <modules>
+        <module>testing/support</module>
+        <module>simulator/core</module>
+        <module>testing/pages</module>
+        <module>simulator/tools</module>
+        <module>simulator/playground</module>
+        <module>addons/test-kit</module>
+        <module>simulator/labs</module>
+        <module>sales-file</module>
+        <module>sales-server</module>
+        <module>simulator/sales</module>
+        <module>sales-client</module>
+        <module>examples</module>
+        <module>benchmarks</module>
+        <module>cli</module>
+        <module>release/archives</module>
+      </modules>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>tools</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireJavaVersion>
+                      <version>[17,)</version>
+                      <message>Regente needs a JDK 17 or later.</message>
+                    </requireJavaVersion>
+                    <requireMavenVersion>
+                      <version>[3.8,)</version>
+                    </requireMavenVersion>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- what the launcher's first build does without: -Dregente.lean -->
     <profile>
       <id>checks</id>
@@ -652,25 +688,8 @@
           <scope>test</scope>
         </dependency>
       </dependencies>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <configuration>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
-    <!-- mvn verify -Pthorough: all tests. Also with -Dtest, so that a test that is named runs whatever its tags. -->
+    <!-- mvn clean verify -Pthorough: all tests and checks. Also with -Dtest, so that a test that is named runs whatever its tags. -->
     <profile>
       <id>thorough</id>
       <activation>
@@ -687,7 +706,51 @@
         <regente.tests.without>nothing</regente.tests.without>
         <regente.classes.without>nothing</regente.classes.without>
         <regente.forks>${regente.forks.thorough}</regente.forks>
+        <compiler.checks>${compiler.checks.all}</compiler.checks>
+        <surefire.printSummary>true</surefire.printSummary>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>rules</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requirePluginVersions/>
+                    <requireUpperBoundDeps/>
+                    <bannedDependencies>
+                      <excludes>
+                        <exclude>net.jqwik:*:[1.9.4,)</exclude>
+                      </excludes>
+                      <message>jqwik stays at 1.9.3: later releases changed their terms of use.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!-- mvn -Prelease package: also jars of sources and of Javadoc -->
     <profile>

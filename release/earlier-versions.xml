@@ -1,8 +1,9 @@
 <!--
   Projects name Regente's libraries with a version that an earlier build installed, such as 0.1.0-SNAPSHOT (releases 0.1.0 and 0.2.0). So that
   they still build, and get this version, "mvn install" and the repository in an archive lead from those names to the present ones.
+  The name of a release, such as 0.4.0, leads there too, unless the repository has that release itself.
 -->
-<project>
+<project xmlns:unless="ant:unless">
   <property name="repository" location="${settings.localRepository}"/>
   <macrodef name="relocate">
     <attribute name="from"/>
@@ -32,22 +33,43 @@
 ]]></echo>
     </sequential>
   </macrodef>
+  <macrodef name="relocate-release">
+    <attribute name="from"/>
+    <attribute name="version"/>
+    <sequential>
+      <local name="files"/>
+      <local name="isInstalled"/>
+      <property name="files" value="${repository}/dev/regente/@{from}/@{version}/@{from}-@{version}"/>
+      <condition property="isInstalled">
+        <or>
+          <available file="${files}.jar"/>
+          <and>
+            <available file="${files}.pom"/>
+            <not><resourcecontains resource="${files}.pom" substring="&lt;relocation&gt;"/></not>
+          </and>
+        </or>
+      </condition>
+      <relocate from="@{from}" version="@{version}" unless:set="isInstalled"/>
+    </sequential>
+  </macrodef>
   <macrodef name="lead">
     <attribute name="from"/>
     <sequential>
       <relocate from="@{from}" version="0.1.0-SNAPSHOT"/>
       <relocate from="@{from}" version="0.3.0-SNAPSHOT"/>
       <relocate from="@{from}" version="0.4.0-SNAPSHOT"/>
-      <!-- release/make adds the SNAPSHOT of each release here -->
+      <relocate-release from="@{from}" version="0.4.0"/>
+      <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
   <lead from="regente-bom"/>
   <lead from="election-lib"/>
+  <lead from="election-kubernetes"/>
   <lead from="election-micrometer"/>
   <lead from="election-picocli"/>
   <lead from="election-spring-boot-starter"/>
   <lead from="election-testing"/>
-  <lead from="simulator"/>
-  <lead from="simulator-core"/>
-  <lead from="test-kit"/>
+  <lead from="simulator" unless:set="regente.library.only"/>
+  <lead from="simulator-core" unless:set="regente.library.only"/>
+  <lead from="test-kit" unless:set="regente.library.only"/>
 </project>

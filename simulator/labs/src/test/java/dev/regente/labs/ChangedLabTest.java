@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** The labs' page tells teachers how to change a lab so that public solutions fail. */
+@Tag("slow")
 class ChangedLabTest {
     private static final Path RING = Path.of(System.getProperty("regente.home"), "docs/labs/ring");
 

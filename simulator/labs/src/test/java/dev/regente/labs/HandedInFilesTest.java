@@ -20,12 +20,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Students hand in more than one file, and less: the right one is found, or the teacher is asked. */
+@Tag("slow")
 class HandedInFilesTest {
     private static final Words WORDS = new Words(false);
     private static final String STARTER = "class Ring { /* your work */ }";

@@ -9,10 +9,12 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The schedules of {@link ElectionMutantsTest} with the ring as nominator: it needs the same rules, and they suffice. */
+@Tag("slow")
 class RingMutantsTest {
     private static final int SEEDS = 2_000;
 

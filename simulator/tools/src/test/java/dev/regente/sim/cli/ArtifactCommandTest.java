@@ -7,9 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class ArtifactCommandTest extends CommandTest {
     private static final List<String> FILES =
             List.of("scenario.yaml", "runs.jsonl", "runs.csv", "summary.csv", "README.md");

@@ -10,10 +10,12 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Follows docs/simulator/own-kernel.md: saves its files, compiles the class and runs the scenario. */
+@Tag("slow")
 class OwnKernelPageTest extends CommandTest {
     private static final Path PAGE =
             Path.of(System.getProperty("regente.home", "..")).resolve("docs/simulator/own-kernel.md");

@@ -2,8 +2,10 @@ package dev.regente.sim.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TwinCommandTest extends CommandTest {
     @Test
     void libraryElectionPassesEveryCheck() {
