@@ -22,7 +22,7 @@ New(p) == [p |-> p, know |-> First, wait |-> 0, want |-> First, age |-> 0, top |
 VARIABLES
   row,    \* the row in the register
   wr,     \* the writes that were sent: <<expected row, next row>>
-  ans,    \* ans[n]: the answer to n's newest request, if it is under way
+  ans,    \* ans[n]: the answer that n will use, if it is under way: to its last write, or to any read since, however late
   st,     \* st[n]: p process, know the known row, wait until it may be taken, want and age the last write,
           \*        top and ver the highest term and version seen, hold the token, lease what is left of it, last the newest token
   over,   \* releases that were sent: <<node, process, the row without a holder>>

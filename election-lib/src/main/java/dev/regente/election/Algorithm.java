@@ -19,8 +19,9 @@ public enum Algorithm {
     RING;
 
     /** Creates the kernel of a candidate whose leaders a lease store confirms. */
-    Kernel<ElectionMessage> registerKernel(ElectionSettings settings, String storeName) {
-        return new RegisterKernel(settings, storeName, this == BULLY ? BullyNominator::new : RingNominator::new);
+    Kernel<ElectionMessage> registerKernel(ElectionSettings settings, String storeName, long renewalNanos) {
+        return new RegisterKernel(
+                settings, storeName, renewalNanos, this == BULLY ? BullyNominator::new : RingNominator::new);
     }
 
     /** Creates the kernel of one node. */

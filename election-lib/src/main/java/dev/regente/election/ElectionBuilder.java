@@ -32,8 +32,6 @@ public final class ElectionBuilder {
     private static final int MAX_NODES = 64;
 
     private static final Duration LEASE = Duration.ofMillis(500);
-    /** A database is slower than a voter, and should have little to do. */
-    private static final Duration REGISTER_LEASE = Duration.ofSeconds(3);
 
     private final String cluster;
     private @Nullable LeaseStore register;
@@ -209,7 +207,7 @@ public final class ElectionBuilder {
 
     /**
      * Sets how long a voter supports a leader after a heartbeat, or how long the row of a {@link #register} supports it after a change;
-     * default 500 ms, and 3 s with a lease store. More than three heartbeats; without a lease store, equal on all nodes.
+     * default 500 ms, 3 s with a database and 15 s with Kubernetes. More than three heartbeats; without a lease store, equal on all nodes.
      */
     public ElectionBuilder lease(Duration duration) {
         lease = Objects.requireNonNull(duration, "lease");
@@ -589,7 +587,7 @@ public final class ElectionBuilder {
                 algorithm,
                 heartbeat,
                 timeout,
-                lease != null ? lease : register == null ? LEASE : REGISTER_LEASE,
+                lease != null ? lease : register == null ? LEASE : register.defaultLease(),
                 driftPpm,
                 preemption,
                 asksBeforeHandOff,

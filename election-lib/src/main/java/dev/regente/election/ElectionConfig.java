@@ -331,7 +331,10 @@ public record ElectionConfig(
     Kernel<ElectionMessage> kernel() {
         return leaseStore == null
                 ? algorithm.kernel(settings())
-                : algorithm.registerKernel(settings(), leaseStore.settings().name());
+                : algorithm.registerKernel(
+                        settings(),
+                        leaseStore.settings().name(),
+                        leaseStore.renewalInterval(lease).toNanos());
     }
 
     /** Becomes a candidate of the lease store. */

@@ -19,6 +19,24 @@ public interface LeaseStore {
         return new Settings("store", false, true, null, Settings.INTERVAL);
     }
 
+    /** Returns the lease of an election that sets none: 3 s. It should outlast the usual pauses of this store. */
+    default Duration defaultLease() {
+        return Duration.ofSeconds(3);
+    }
+
+    /** Returns the time between two renewals of this lease, at most a third of it. The rest is the longest outage that a leader survives. */
+    default Duration renewalInterval(Duration lease) {
+        return lease.dividedBy(3);
+    }
+
+    /**
+     * Whether a node starts in spite of this failure. It is then a follower until the store answers. By default no failure allows that,
+     * and none does if the store {@linkplain Settings#keepsKey keeps the key}.
+     */
+    default boolean startsDespite(IOException failure) {
+        return false;
+    }
+
     /**
      * How candidates use a store.
      *
@@ -76,6 +94,12 @@ public interface LeaseStore {
         default void batch(Operations operations) throws IOException {
             operations.run();
         }
+
+        /**
+         * Receives work that is more urgent than the list of candidates. A session that needs several requests or attempts for one
+         * operation on the list should run it between them. It may call {@link #read} and {@link #compareAndSet}.
+         */
+        default void yieldTo(Operations renewals) {}
     }
 
     /** Calls of a session. */
@@ -85,7 +109,7 @@ public interface LeaseStore {
         void run() throws IOException;
     }
 
-    /** Thrown if one election cannot use its record until somebody intervenes. Nothing was written, and other elections go on. */
+    /** Thrown if one election cannot use its record until somebody intervenes. Its leader stops at once. Nothing was written, and other elections go on. */
     final class RefusedException extends IOException {
         private static final long serialVersionUID = 1L;
 

@@ -43,6 +43,11 @@ final class LeaderLog {
         /** Says why the database that confirms leaders cannot be used; empty if it can, or there is none. */
         Optional<String> databaseProblem();
 
+        /** Says why the lease store has not renewed a lease; empty if there is no lease store. */
+        default Optional<String> whyNotRenewed() {
+            return databaseProblem();
+        }
+
         /** Describes the state of an election that has no leader. */
         String state(String election);
     }
@@ -178,7 +183,7 @@ final class LeaderLog {
         } else if (notice instanceof ElectionNotice.Revoked it) {
             String reason = it.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
             String cause = it.reason() == ElectionNotice.Reason.QUORUM_LOST
-                    ? view.databaseProblem().orElse("of " + reason)
+                    ? view.whyNotRenewed().orElse("of " + reason)
                     : "of " + reason;
             addEvent("leads no more", ", because " + cause, election, "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {

@@ -5,6 +5,7 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.ClockWatch;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
@@ -164,6 +165,11 @@ final class NodeWatch implements LeaderLog.View {
     @Override
     public Optional<String> databaseProblem() {
         return Optional.ofNullable(node.register == null ? null : node.register.problem());
+    }
+
+    @Override
+    public Optional<String> whyNotRenewed() {
+        return Optional.ofNullable(node.register).map(StoreThread::whyNotRenewed);
     }
 
     @Override

@@ -223,7 +223,7 @@ abstract class FaultContract {
                 assertThat(answer)
                         .isEqualTo(rival.read())
                         .isIn(isFaster ? List.of(rival.row(term, term)) : List.of(before, wanted));
-                assertThat(catchThrowable(() -> candidate.membership.renew(() -> null)))
+                assertThat(catchThrowable(() -> candidate.membership.renew(() -> null, () -> {})))
                         .matches(failure -> failure == null || failure.getCause() instanceof SQLException);
             }
         });

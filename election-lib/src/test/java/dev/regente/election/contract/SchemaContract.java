@@ -95,7 +95,7 @@ abstract class SchemaContract {
                 "regente_slots", () -> SlotStore.inDatabase(database.pool).read("job"));
         assertVanished("regente_slots", () -> slots.replace("job", null, SLOT));
         assertVanished("regente_elections", () -> candidate.change(RegisterRow.FIRST, candidate.row(1, 1)));
-        assertVanished("regente_candidates", () -> candidate.membership.renew(() -> null));
+        assertVanished("regente_candidates", () -> candidate.membership.renew(() -> null, () -> {}));
         assertVanished("regente_candidates", () -> new Candidate(database.pool));
     }
 

@@ -56,6 +56,19 @@ class MembershipTest {
 
     @ParameterizedTest
     @MethodSource("calls")
+    void leaderTakesItsNumberBackFromANewcomer(int call) throws Exception {
+        long identity = LeaseRecord.newIdentity(Duration.ofHours(1));
+        Membership.join(store, "shop", 1, "", false);
+        Membership second = Membership.join(store, "shop", identity, "", false);
+        second.holdsLease();
+        Candidate other = new Candidate(2, 5, null, 0, "", store.entries.get(1).secret());
+        store.before(call, () -> store.entries.put(2, other));
+        renew(second);
+        assertThat(store.entries.get(2).identity()).isEqualTo(identity);
+    }
+
+    @ParameterizedTest
+    @MethodSource("calls")
     void candidateYieldsToTheKeyOfOneThatFoundTheListEmpty(int call) throws Exception {
         Membership second = joinAsSecond();
         store.before(call, () -> {
@@ -74,7 +87,7 @@ class MembershipTest {
 
     private void renew(Membership membership) throws IOException, RegisterException {
         for (int i = 0; i < RENEWALS; i++) {
-            membership.renew(() -> Address.parse("127.0.0.1:7000"));
+            membership.renew(() -> Address.parse("127.0.0.1:7000"), () -> {});
         }
         assertThat(store.callsUntilEvent).as("the event has happened").isNegative();
     }

@@ -13,12 +13,13 @@ import java.util.Set;
  * The register's row as this node knows it, and the request that is under way.
  *
  * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the next request shows whether it has changed
- * the row.
+ * the row. These reads repeat the question, so the first answer to any of them, or to the write, counts, however late it is. An answer to
+ * a request from before the write says nothing about that write, and is ignored.
  */
 final class RegisterAccess {
     /** What an answer means. */
     enum Result {
-        /** Nothing: it belongs to an earlier request, or the register could not answer. */
+        /** Nothing: it is outdated, or the register could not answer. */
         IGNORED,
         /** The row was read. */
         READ,
@@ -43,6 +44,11 @@ final class RegisterAccess {
 
     /** The number of the last request. */
     private long request;
+
+    /** How many of the requests before the last one ask the same question, and have no answer yet. */
+    private long unanswered;
+    /** The last of these requests that was sent before another candidate showed a newer row; 0 if none. */
+    private long overtaken;
 
     private boolean waiting;
     /** The row that the last request was to replace; null if it only read. */
@@ -149,6 +155,9 @@ final class RegisterAccess {
     }
 
     private void send(RegisterRow from, RegisterRow next) {
+        boolean isRepeated = waiting && next == null;
+        unanswered = isRepeated ? unanswered + 1 : 0;
+        overtaken = isRepeated ? overtaken : 0;
         request++;
         waiting = true;
         expected = next == null ? null : from;
@@ -159,7 +168,11 @@ final class RegisterAccess {
 
     Result answered(RowAnswer answer) {
         RegisterRow current = answer.row();
-        if (!waiting || answer.request() != request) {
+        if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
+            return Result.IGNORED;
+        }
+        // an older row in the answer to a later request is no delay: the register has forgotten something
+        if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {
             return Result.IGNORED;
         }
         boolean isWritten = current != null && current.equals(wanted);
@@ -170,6 +183,8 @@ final class RegisterAccess {
             return Result.IGNORED;
         }
         waiting = false;
+        unanswered = 0;
+        overtaken = 0;
         wanted = null;
         known = true;
         replace(current);
@@ -178,9 +193,14 @@ final class RegisterAccess {
 
     /** Records the row that its holder has shown, if it is newer. */
     void observe(RegisterRow shown) {
-        if (shown.term() > row.term() || (shown.term() == row.term() && shown.version() > row.version())) {
+        if (isNewer(shown, row)) {
+            overtaken = waiting ? request : 0;
             replace(shown);
         }
+    }
+
+    private static boolean isNewer(RegisterRow one, RegisterRow other) {
+        return one.term() > other.term() || (one.term() == other.term() && one.version() > other.version());
     }
 
     private void replace(RegisterRow current) {
@@ -205,6 +225,12 @@ final class RegisterAccess {
         expected = state.value("expected", expected, RegisterAccess::toValue, RegisterAccess::fromValue);
         wanted = state.value("wanted", wanted, RegisterAccess::toValue, RegisterAccess::fromValue);
         wantedNanos = state.number("wantedNanos", wantedNanos);
+    }
+
+    /** What only a late answer needs. */
+    void lateFields(StateFields state) {
+        unanswered = state.number("unanswered", unanswered);
+        overtaken = state.number("overtaken", overtaken);
     }
 
     private static Value toValue(RegisterRow rowOrNull) {

@@ -41,6 +41,9 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
     public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
 
+    /** The part of the saved state that releases before 0.5 lack. The fingerprint of a recorded run leaves it out. */
+    public static final String LATE_ANSWERS = "lateAnswers";
+
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
     private final String storeName;
@@ -60,10 +63,16 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
      *
      * @param settings its roster contains this node only: the others introduce themselves
      * @param storeName what explanations call the {@link #STORE}
+     * @param renewalNanos the time between two renewals; a third of the lease if that is shorter
      */
     public RegisterKernel(
-            ElectionSettings settings, String storeName, Function<Nominator.Confirmation, Nominator> algorithm) {
-        this(storeName, new RegisterRoles(settings, STORE, algorithm, HolderIdentity::leaseNanos, Set.of()));
+            ElectionSettings settings,
+            String storeName,
+            long renewalNanos,
+            Function<Nominator.Confirmation, Nominator> algorithm) {
+        this(
+                storeName,
+                new RegisterRoles(settings, STORE, algorithm, HolderIdentity::leaseNanos, renewalNanos, Set.of()));
     }
 
     /** Creates a simulated candidate among others with the same lease. Tests remove rules to show what each is for. */
@@ -72,7 +81,7 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             Set<RegisterRule> withoutRules) {
-        this("database", new RegisterRoles(settings, register, algorithm, identity -> 0, withoutRules));
+        this("database", new RegisterRoles(settings, register, algorithm, identity -> 0, Long.MAX_VALUE, withoutRules));
     }
 
     RegisterKernel(String storeName, RegisterRoles roles) {
@@ -131,7 +140,9 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
         }
         Explanation why = Explanation.of("no-leader", "lastTerm", row.term());
         if (row.isHolderUnknown()) {
-            why = why.with("holder", "unknown: the record is new, and the holder of a deleted one may still lead");
+            why = why.with(
+                    "holder",
+                    "unknown: the record is new or another program has changed it, and its last holder may still lead");
         }
         return roles.whyIneligible() == null ? why : why.with("mayNotLead", roles.whyIneligible());
     }
@@ -315,5 +326,8 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
         state.nodes("ineligible", ineligible);
         closed = state.flag("closed", closed);
         state.part("roles", roles::fields);
+        if (state.optional(LATE_ANSWERS, true)) {
+            state.part(LATE_ANSWERS, access::lateFields);
+        }
     }
 }

@@ -14,6 +14,7 @@ final class RegisterLead {
     static final String AT_RISK = "AT-RISK";
 
     private final LocalNode node;
+    private final long renewalNanos;
     private final Set<RegisterRule> removed;
 
     /** The token that this node holds, 0 if none. */
@@ -23,8 +24,9 @@ final class RegisterLead {
 
     private long endNanos;
 
-    RegisterLead(LocalNode node, Set<RegisterRule> removed) {
+    RegisterLead(LocalNode node, long renewalNanos, Set<RegisterRule> removed) {
         this.node = node;
+        this.renewalNanos = renewalNanos;
         this.removed = removed;
     }
 
@@ -77,7 +79,7 @@ final class RegisterLead {
         long third = leaseNanos() / 3;
         node.startTimer(LEAD_END, left);
         node.startTimer(AT_RISK, Math.max(1, left - third));
-        node.startTimer(RENEWAL, Math.max(1, left - 2 * third));
+        node.startTimer(RENEWAL, Math.max(1, left - Math.max(2 * third, leaseNanos() - renewalNanos)));
         return true;
     }
 

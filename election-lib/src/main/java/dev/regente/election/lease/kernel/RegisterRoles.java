@@ -25,7 +25,7 @@ import java.util.function.LongUnaryOperator;
  * register answers, when another candidate is heard or suspected, and when the nominator says so.
  */
 final class RegisterRoles implements Nominator.Confirmation {
-    /** The register has not answered. */
+    /** The register has not answered yet: the node asks again, in case the request or the answer was lost. */
     static final String ANSWER = "REGISTER-ANSWER";
     /** Reads the row, unless a heartbeat has shown that its holder lives. */
     static final String LOOK = "REGISTER-LOOK";
@@ -61,12 +61,13 @@ final class RegisterRoles implements Nominator.Confirmation {
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             LongUnaryOperator holderLease,
+            long renewalNanos,
             Set<RegisterRule> withoutRules) {
         this.holderLease = holderLease;
         removed.addAll(withoutRules);
         node = new LocalNode(settings, Set.of());
         access = new RegisterAccess(node, register, removed);
-        lead = new RegisterLead(node, removed);
+        lead = new RegisterLead(node, renewalNanos, removed);
         follower = new Follower(node);
         nominator = algorithm.apply(this);
     }

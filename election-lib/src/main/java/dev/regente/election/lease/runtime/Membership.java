@@ -39,7 +39,8 @@ public final class Membership {
     final boolean hasPort;
 
     private final CandidateRules rules;
-    private Candidate self;
+    private long holdsUntilNanos = NanoClock.nanos();
+    private volatile Candidate self;
     /** Why this process is not a candidate; null if it is one. */
     volatile @Nullable String obstacle;
 
@@ -52,8 +53,8 @@ public final class Membership {
     }
 
     /**
-     * Becomes a candidate, with the smallest free number. If all numbers are taken, or others run with other settings, returns all the
-     * same, and becomes one in a later call of {@link #renew}.
+     * Becomes a candidate, with the smallest free number. If all numbers are taken, others run with other settings, or the store {@linkplain
+     * LeaseStore#startsDespite has an outage}, returns all the same, and becomes one in a later call of {@link #renew}.
      *
      * @param identity a {@link HolderIdentity} of this process
      * @param facts what must be equal for all candidates, and the lease
@@ -63,9 +64,16 @@ public final class Membership {
     public static Membership join(LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
             throws RegisterException {
         try {
-            Candidate unnumbered = new Candidate(1, identity, null, 0, facts, "");
-            Membership membership = new Membership(store.settings(), store.open(cluster), unnumbered, hasOwnKey);
-            membership.session.batch(membership::join);
+            Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, facts, "");
+            Membership membership = new Membership(store.settings(), store.open(cluster), unlisted, hasOwnKey);
+            try {
+                membership.session.batch(membership::join);
+            } catch (IOException e) {
+                if (store.settings().keepsKey() || !store.startsDespite(e)) {
+                    throw e;
+                }
+                membership.setObstacle("the " + store.settings().name() + " failed at the start: " + e.getMessage());
+            }
             return membership;
         } catch (IOException e) {
             throw new RegisterException(
@@ -74,14 +82,20 @@ public final class Membership {
     }
 
     private void join() throws IOException {
+        int refused = 0;
         do {
-            List<Candidate> present = removeDead();
+            List<Candidate> present = removeDead(() -> {});
             noteObstacle(present);
-            // a process that waits cannot reserve its number, and picks one that others are unlikely to take
-            int first = obstacle == null ? 1 : MOST_CANDIDATES / 2 + new SecureRandom().nextInt(MOST_CANDIDATES / 2);
+            int first = obstacle == null ? refused % MOST_CANDIDATES + 1 : unlikelyNumber();
             String secret = present.isEmpty() ? newSecret() : present.get(0).secret();
             self = new Candidate(freeNumber(present, first), self.identity(), null, 0, self.settings(), secret);
+            refused = self.number();
         } while (obstacle == null && !session.join(self));
+    }
+
+    /** A process that waits cannot reserve its number, and picks one that others are unlikely to take. */
+    private static int unlikelyNumber() {
+        return MOST_CANDIDATES / 2 + new SecureRandom().nextInt(MOST_CANDIDATES / 2);
     }
 
     private void noteObstacle(List<Candidate> present) {
@@ -94,6 +108,10 @@ public final class Membership {
                         + self.settings() + "), which cannot lead until all such candidates have stopped";
             }
         }
+        setObstacle(now);
+    }
+
+    private void setObstacle(@Nullable String now) {
         if (now != null && obstacle == null) {
             LOG.warn("waits as a follower: {}", now);
         } else if (now == null && obstacle != null) {
@@ -102,11 +120,13 @@ public final class Membership {
         obstacle = now;
     }
 
-    private List<Candidate> removeDead() throws IOException {
+    private List<Candidate> removeDead(LeaseStore.Operations renewals) throws IOException {
+        renewals.run();
         List<Candidate> present = new ArrayList<>(session.candidates());
         for (Candidate dead : rules.findDead(present, NanoClock.nanos())) {
             present.remove(dead);
             if (!dead.isSame(self)) {
+                renewals.run();
                 session.leave(dead);
             }
         }
@@ -132,6 +152,11 @@ public final class Membership {
         return NodeId.of(self.number());
     }
 
+    /** Returns the lease of this node. */
+    Duration lease() {
+        return self.lease();
+    }
+
     /** Returns the key with which candidates prove who they are, if the store keeps it. */
     public Optional<CredentialSource> key() {
         return settings.keepsKey()
@@ -148,10 +173,12 @@ public final class Membership {
      * Shows the others that this node lives, or becomes a candidate if that is possible by now.
      *
      * @param listensAt returns where it listens for them
+     * @param renewals is run between two operations
      * @return the addresses of the others to connect to
      * @throws RegisterException if another process has the place of this one, so that it must join again
      */
-    public Map<NodeId, Address> renew(Supplier<Address> listensAt) throws IOException, RegisterException {
+    public Map<NodeId, Address> renew(Supplier<Address> listensAt, LeaseStore.Operations renewals)
+            throws IOException, RegisterException {
         String address = hasPort && settings.address() == null ? listensAt.get().toString() : settings.address();
         self = new Candidate(
                 self.number(),
@@ -162,10 +189,10 @@ public final class Membership {
                 self.secret());
         List<Candidate> present = new ArrayList<>();
         session.batch(() -> {
-            List<Candidate> listed = renewAndList();
-            // the entry may have been deleted between two calls, which is no reason to give up the number and the lead
-            boolean isGone = obstacle == null && listed.stream().noneMatch(other -> other.number() == self.number());
-            present.addAll(isGone ? renewAndList() : listed);
+            List<Candidate> listed = renewAndList(renewals);
+            // the entry may have been lost between two calls, which is no reason to give up the number and the lead
+            boolean isGone = obstacle == null && listed.stream().noneMatch(self::isSame);
+            present.addAll(isGone ? renewAndList(renewals) : listed);
         });
         if (obstacle != null) {
             return Map.of();
@@ -184,17 +211,20 @@ public final class Membership {
         return others;
     }
 
-    private List<Candidate> renewAndList() throws IOException {
+    private List<Candidate> renewAndList(LeaseStore.Operations renewals) throws IOException {
         if (obstacle != null || !session.renew(self)) {
-            noteObstacle(removeDead());
+            noteObstacle(removeDead(renewals));
             if (obstacle != null) {
                 return List.of();
             }
             if (self.number() <= MOST_CANDIDATES) {
-                session.join(self);
+                renewals.run();
+                if (!session.join(self) && NanoClock.nanos() - holdsUntilNanos < 0) {
+                    displaceNewcomer();
+                }
             }
         }
-        List<Candidate> present = removeDead();
+        List<Candidate> present = removeDead(renewals);
         // two that do not fit may have joined at the same moment: the higher number yields, and release 0.3 never does
         List<Candidate> before = present.stream()
                 .filter(other -> other.number() < self.number() || HolderIdentity.ignoresLeases(other.identity()))
@@ -204,6 +234,21 @@ public final class Membership {
             session.leave(self);
         }
         return present;
+    }
+
+    /** Takes back the number of this leader from a process that started while the list was lost. That one joins again. */
+    private void displaceNewcomer() throws IOException {
+        for (Candidate other : session.candidates()) {
+            if (other.number() == self.number() && other.heartbeats() < self.heartbeats()) {
+                session.leave(other);
+                session.join(self);
+            }
+        }
+    }
+
+    /** Notes that this process has just taken or renewed the lease of an election. */
+    public void holdsLease() {
+        holdsUntilNanos = NanoClock.nanos() + lease().toNanos();
     }
 
     /** Removes this node from the list, so that its number is free. */

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LastingThread;
 import dev.regente.election.loop.Log;
@@ -16,7 +17,9 @@ import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.wire.ElectionCodec;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Carries out the requests of kernels to the lease store, on a thread of its own: a store may need long, or a pool may have no free
  * connection. Requests that were queued meanwhile form a batch. From time to time it renews this candidate, and lists the others.
+ * That upkeep lets requests pass: beside it, a leader still renews in time if each answer takes a quarter of its lease.
  */
 public final class StoreThread {
     private static final Log LOG = Log.of(StoreThread.class);
@@ -37,12 +41,16 @@ public final class StoreThread {
     private static final int MAX_QUEUED = 100_000;
 
     private static final long ONE_SECOND_NANOS = 1_000_000_000L;
+    /** The upkeep lets requests pass when it has had the thread for an eighth of the lease. */
+    private static final int UPKEEP_TURNS_IN_LEASE = 8;
+    /** How long a kernel may need to send the renewal that is due as soon as it gets an answer. */
+    private static final long NEXT_REQUEST_MILLIS = 50;
 
     private static final ElectionCodec CODEC = new ElectionCodec();
-    private static final Request END = new Request("", null, answer -> {});
+    private static final Request END = new Request("", null, 0, answer -> {});
 
     /** A request of a kernel. Without a change it ends the thread. */
-    private record Request(String election, @Nullable ChangeRow change, Consumer<byte[]> onAnswer) {
+    private record Request(String election, @Nullable ChangeRow change, long sentNanos, Consumer<byte[]> onAnswer) {
         boolean isEnd() {
             return change == null;
         }
@@ -72,7 +80,18 @@ public final class StoreThread {
     /** Since when the store has owed a good answer; null if it owes none. */
     private volatile @Nullable Long waitingSinceNanos;
 
-    private long renewalDueNanos;
+    /** How long the last answer took, from the request of the kernel; 0 if none was needed since the last upkeep. */
+    private volatile long answerNanos;
+
+    /** The last request of each election, until its kernel gets the answer. Used on the loop. */
+    private final Map<String, Request> unanswered = new HashMap<>();
+
+    private long upkeepDueNanos;
+    /** Since when the upkeep has had the thread; null while it has not. */
+    private @Nullable Long upkeepSinceNanos;
+
+    private boolean wasAsked;
+    private boolean hasEnded;
 
     /** @param onCandidates gets the addresses of the other candidates, on the loop */
     public StoreThread(
@@ -81,12 +100,13 @@ public final class StoreThread {
         this.loop = loop;
         this.onCandidates = onCandidates;
         this.thread = new LastingThread(name, this::next, this::failed);
+        membership.session.yieldTo(this::yieldToRequests);
     }
 
     /** @param newOwnAddress returns where this node listens for the other candidates; may block */
     public void start(Supplier<Address> newOwnAddress) {
         ownAddress = newOwnAddress;
-        renewalDueNanos = NanoClock.nanos();
+        upkeepDueNanos = NanoClock.nanos();
         started = true;
         thread.start();
     }
@@ -98,22 +118,51 @@ public final class StoreThread {
      */
     public void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         try {
-            queue.offer(new Request(election, (ChangeRow) CODEC.decode(message).body(), onAnswer));
+            ChangeRow change = (ChangeRow) CODEC.decode(message).body();
+            Request request = new Request(election, change, NanoClock.nanos(), onAnswer);
+            Request last = unanswered.get(election);
+            // a kernel reads in case its request was lost. Here none is, and the read would delay the next renewal
+            boolean isRepeated =
+                    change.next() == null && last != null && last.change().request() < change.request();
+            if (!isRepeated && queue.offer(request)) {
+                unanswered.put(election, request);
+            }
         } catch (MalformedMessage e) {
             throw new IllegalArgumentException(e);
         }
     }
 
-    /** Says for how long the store has not answered, or has failed, and why; null if it works. Thread-safe. */
+    /** Says for how long the store has not answered, or has failed and why, or that it is too slow for the lease; null if it works. Thread-safe. */
     public @Nullable String problem() {
         Long since = waitingSinceNanos;
         String reason = failure;
         String store = "the " + membership.settings.name();
-        long seconds = since == null ? 0 : (NanoClock.nanos() - since) / ONE_SECOND_NANOS;
+        long waited = since == null ? 0 : NanoClock.nanos() - since;
+        long seconds = waited / ONE_SECOND_NANOS;
+        long took = answerNanos;
+        Duration lease = membership.lease();
+        String tooSlow = 4 * took <= lease.toNanos()
+                ? null
+                : "the last request to " + store + " took " + took / 1_000_000
+                        + " ms, more than a quarter of the lease ("
+                        + Durations.text(lease) + "): if that is usual, raise the lease to "
+                        + (4 * took / ONE_SECOND_NANOS + 1) + " s or more";
         if (reason != null) {
-            return store + " has failed" + (seconds == 0 ? "" : " for " + seconds + " s") + ": " + reason;
+            return store + " has failed" + (seconds == 0 ? "" : " for " + seconds + " s") + ": " + reason
+                    + (tooSlow == null ? "" : "; " + tooSlow);
         }
-        return seconds == 0 ? null : store + ", or its connection pool, has not answered for " + seconds + " s";
+        // a store that is steadily slow is not silent
+        boolean isSilent = waited > ONE_SECOND_NANOS + 2 * took;
+        return isSilent ? store + ", or its connection pool, has not answered for " + seconds + " s" : tooSlow;
+    }
+
+    /** Says why a lease has ended that was not renewed. Thread-safe. */
+    public String whyNotRenewed() {
+        String problem = problem();
+        return problem != null
+                ? problem
+                : "its lease ended before the " + membership.settings.name() + " had renewed it (the last request took "
+                        + answerNanos / 1_000_000 + " ms; was this process paused?)";
     }
 
     /**
@@ -167,49 +216,97 @@ public final class StoreThread {
     }
 
     private boolean next() throws InterruptedException, RegisterException {
-        if (!abandoned && NanoClock.nanos() - renewalDueNanos >= 0) {
-            renewalDueNanos = NanoClock.nanos() + membership.interval().toNanos();
-            renew();
+        Request first = queue.poll(Math.max(0, upkeepDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
+        try {
+            if (first != null) {
+                carryOut(first, true);
+            }
+        } catch (IOException | RuntimeException e) {
+            failed(e);
         }
-        Request first = queue.poll(Math.max(0, renewalDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
-        boolean lasts = !abandoned && (first == null || carryOut(first));
-        if (!lasts) {
+        if (!hasEnded && !abandoned && NanoClock.nanos() - upkeepDueNanos >= 0) {
+            upkeep();
+        }
+        if (hasEnded || abandoned) {
             membership.leave();
+            return false;
         }
-        return lasts;
+        return true;
     }
 
-    private void renew() throws RegisterException {
+    private void upkeep() throws RegisterException {
+        answerNanos = wasAsked ? answerNanos : 0;
+        wasAsked = false;
+        upkeepSinceNanos = NanoClock.nanos();
         begin();
         try {
-            Map<NodeId, Address> others = membership.renew(ownAddress);
+            Map<NodeId, Address> others = membership.renew(ownAddress, this::yieldToRequests);
             if (hasPort()) {
                 loop.execute(() -> onCandidates.accept(others));
             }
             succeeded();
         } catch (IOException e) {
             failed(e);
+        } finally {
+            upkeepSinceNanos = null;
+            upkeepDueNanos = NanoClock.nanos() + membership.interval().toNanos();
         }
     }
 
-    /** Carries out a request and all that are queued when there is a connection for it. Returns false at the end. */
-    private boolean carryOut(Request first) {
+    /**
+     * Lets requests pass between two steps of the upkeep, on its connection. The renewal after one that had to wait is due at once, and
+     * must not wait too.
+     */
+    private void yieldToRequests() throws IOException {
+        Long since = upkeepSinceNanos;
+        if (since == null || NanoClock.nanos() - since < membership.lease().toNanos() / UPKEEP_TURNS_IN_LEASE) {
+            return;
+        }
+        Request waiting = queue.poll();
+        if (waiting == null) {
+            return;
+        }
+        upkeepSinceNanos = null;
+        carryOut(waiting, false);
+        try {
+            Request following = queue.poll(NEXT_REQUEST_MILLIS, TimeUnit.MILLISECONDS);
+            if (following != null) {
+                carryOut(following, false);
+            }
+        } catch (InterruptedException e) {
+            failed(e);
+        }
+        if (hasEnded || abandoned) {
+            throw new IOException("this node stops");
+        }
+        upkeepSinceNanos = NanoClock.nanos();
+        begin();
+    }
+
+    /** Carries out a request and all that are queued when there is a connection for it. */
+    private void carryOut(Request first, boolean needsConnection) throws IOException {
         List<Request> batch = new ArrayList<>(List.of(first));
+        LeaseStore.Operations all = () -> {
+            queue.drainTo(batch);
+            carryOut(batch);
+        };
         try {
             if (!first.isEnd()) {
                 begin();
-                membership.session.batch(() -> {
-                    queue.drainTo(batch);
-                    carryOut(batch);
-                });
+                if (needsConnection) {
+                    membership.session.batch(all);
+                } else {
+                    all.run();
+                }
                 succeeded();
             }
         } catch (IOException | RuntimeException e) {
-            failed(e);
             // whether the present request has changed the row is unknown
             batch.forEach(request -> answer(request, null));
+            throw e;
+        } finally {
+            hasEnded |= batch.stream().anyMatch(Request::isEnd);
         }
-        return batch.stream().noneMatch(Request::isEnd);
     }
 
     private void carryOut(List<Request> batch) throws IOException {
@@ -231,13 +328,20 @@ public final class StoreThread {
                     ? membership.session.read(election)
                     : membership.session.compareAndSet(election, toRecord(change.expected()), toRecord(next));
             refused.remove(election);
+            if (next != null && next.holder() != null && now.equals(toRecord(next))) {
+                membership.holdsLease();
+            }
             NodeId holder = now.holder() == 0 ? null : NodeId.of(now.holder());
             return new RegisterRow(now.token(), holder, now.identity(), now.version());
         } catch (LeaseStore.RefusedException e) {
             if (refused.put(election, e.getMessage()) == null) {
                 LOG.error("nobody can lead in '{}': {}", election, e.getMessage());
             }
-            return null;
+            // somebody else may lead: the known holder must stop, as when the record is deleted
+            RegisterRow known = change.expected();
+            return known.holder() == null
+                    ? null
+                    : new RegisterRow(known.term(), null, known.identity(), known.version());
         }
     }
 
@@ -250,7 +354,12 @@ public final class StoreThread {
         if (!request.isEnd()) {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
-            loop.execute(() -> request.onAnswer().accept(CODEC.encode(answer)));
+            answerNanos = NanoClock.nanos() - request.sentNanos();
+            wasAsked = true;
+            loop.execute(() -> {
+                unanswered.remove(request.election(), request);
+                request.onAnswer().accept(CODEC.encode(answer));
+            });
         }
     }
 

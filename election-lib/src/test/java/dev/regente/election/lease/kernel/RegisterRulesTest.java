@@ -173,15 +173,73 @@ class RegisterRulesTest {
         assertThat(sent()).containsExactly(change(5, held(3, 1, 2), free(1, 3)));
     }
 
+    /** Request 3 is the write, 4 and 5 are the reads after it. */
+    @ParameterizedTest
+    @CsvSource({"3", "4", "5"})
+    void lateAnswerRenewsTheLeaseFromTheSendingOfTheWrite(long answered) {
+        lead();
+        fire("RENEWAL");
+        long sent = effects.now();
+        for (int i = 0; i < 2; i++) {
+            effects.pass(125);
+            fire("REGISTER-ANSWER");
+        }
+        receive(REGISTER, new RowAnswer(answered, held(3, 1, 2)));
+        assertThat(effects.published()).containsExactly(new LeadUntil(1, sent + OWN_LEASE_NANOS));
+    }
+
     @Test
-    void answerToEarlierRequestIsIgnored() {
+    void answerFromBeforeAWriteLeavesItUndecided() {
+        fire("REGISTER-ANSWER");
+        receive(REGISTER, new RowAnswer(1, RegisterRow.FIRST));
+        clear();
+        receive(REGISTER, new RowAnswer(2, RegisterRow.FIRST));
+        assertThat(sent()).isEmpty();
+        kernel.on(new Event.Asked<>(new ElectionAsk.Close()), effects);
+        assertThat(sent()).containsExactly(change(4, held(3, 1, 1), free(1, 2)));
+    }
+
+    @Test
+    void answerOlderThanOneAlreadySeenChangesNothing() {
         lead();
         fire("RENEWAL");
         fire("REGISTER-ANSWER");
+        answer(held(1, 2, 5));
+        fire("REGISTER-LOOK");
         clear();
         receive(REGISTER, new RowAnswer(3, held(3, 1, 2)));
         assertThat(effects.published()).isEmpty();
         assertThat(sent()).isEmpty();
+        assertThat(kernel.leader()).isEqualTo(N1);
+    }
+
+    @Test
+    void lateAnswerOlderThanAHeartbeatChangesNothingUnlessItWasAskedForLater() {
+        kernel.on(new Event.LinkUp<>(N1), effects);
+        receive(1, new HoldsRow(held(1, 5, 7), 0));
+        fire("REGISTER-ANSWER");
+        fire("REGISTER-ANSWER");
+        clear();
+        receive(REGISTER, new RowAnswer(1, free(4, 6)));
+        assertThat(kernel.leader()).isEqualTo(N1);
+        receive(REGISTER, new RowAnswer(2, free(4, 6))); // the register was restored from a backup
+        assertThat(kernel.leader()).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"50, 50", "400, 163"})
+    void storeMayAskForEarlierRenewals(long intervalMillis, long renewalMillis) {
+        clear();
+        Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
+        kernel = new RegisterKernel(
+                ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
+                "API server",
+                intervalMillis * 1_000_000,
+                BullyNominator::new);
+        kernel.on(new Event.Started<>(Restored.NOTHING, 3), effects);
+        receive(REGISTER, new RowAnswer(1, RegisterRow.FIRST));
+        receive(REGISTER, new RowAnswer(2, held(3, 1, 1)));
+        assertThat(effects.timers()).containsEntry("RENEWAL", renewalMillis);
     }
 
     @Test
@@ -224,6 +282,7 @@ class RegisterRulesTest {
                         NodeId.of(REGISTER),
                         BullyNominator::new,
                         identity -> holdersMillis * 1_000_000,
+                        Long.MAX_VALUE,
                         Set.of()));
         kernel.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         followNode1();

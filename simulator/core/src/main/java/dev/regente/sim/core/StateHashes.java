@@ -1,12 +1,17 @@
 package dev.regente.sim.core;
 
+import dev.regente.election.kernel.Value;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Adds the states of kernels to the fingerprint, at intervals and only for nodes with new events. */
 final class StateHashes {
     private static final int EVERY = 1024;
     private static final int MAX_AT_ONCE = 128;
+    /** By the name of a kernel's state, its field for late answers. */
+    private static final Map<String, String> LATER_FIELDS = Map.of("register", "lateAnswers");
 
     private final Engine engine;
     private final Deque<SimNode> marked = new ArrayDeque<>();
@@ -55,10 +60,20 @@ final class StateHashes {
         }
         for (PartHost<?> part : node.parts) {
             try {
-                engine.fingerprint.mixHashOf(Fingerprint.STATE, part.kernel.save());
+                engine.fingerprint.mixHashOf(Fingerprint.STATE, asRecorded(part.kernel.save()));
             } catch (RuntimeException e) {
                 engine.violation("kernel-threw", node.id, "save() of " + part.name + ": " + e);
             }
         }
+    }
+
+    /** Leaves out what runs of earlier releases lack. It follows from the events, which are hashed. */
+    private static Value asRecorded(Value state) {
+        if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
+            return state;
+        }
+        Map<String, Value> fields = new TreeMap<>(rec.fields());
+        fields.remove(LATER_FIELDS.get(rec.name()));
+        return new Value.Rec(rec.name(), fields);
     }
 }

@@ -28,8 +28,16 @@ public final class Assumptions implements Checker {
         if (longest(network, Latency::longestNanos) > quarter) {
             note(Assumption.SYNCHRONY, "messages may take longer than a quarter of the timeout");
         }
-        long answered = scenario.cluster().heartbeatNanos() + 2 * longest(network, Latency::p99Nanos);
-        if (answered > scenario.cluster().timeoutNanos()) {
+        long roundTrip = 2 * longest(network, Latency::p99Nanos);
+        if (scenario.cluster().algorithm().equals("database")) {
+            if (roundTrip + scenario.storage().sync().p99Nanos()
+                    > scenario.cluster().leaseNanos() / 4) {
+                note(
+                        Assumption.ANSWERS_IN_TIME,
+                        "the database may need more than a quarter of the lease for an answer");
+            }
+        } else if (scenario.cluster().heartbeatNanos() + roundTrip
+                > scenario.cluster().timeoutNanos()) {
             note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {

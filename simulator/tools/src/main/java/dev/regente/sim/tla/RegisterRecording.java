@@ -3,6 +3,7 @@ package dev.regente.sim.tla;
 import dev.regente.election.kernel.Event.Started;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.RegisterKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.RegisterRow;
@@ -25,7 +26,7 @@ final class RegisterRecording extends Recording {
 
     private static final class Candidate {
         State state = new State(FIRST, FIRST, 0, 0, 0);
-        /** The number of the request whose answer it waits for; 0 if none. */
+        /** The number of the first request whose answer it waits for; 0 if none. */
         long awaited;
         /** The event that sent this request. */
         long requestedAt;
@@ -97,7 +98,8 @@ final class RegisterRecording extends Recording {
         if (offset != node.clockOffset) {
             throw new OutsideModel("the model has no clocks that drift, jump or stop");
         }
-        Value.Rec roles = ((Value.Rec) world.kernel(o.node(), o.part()).save()).rec("roles");
+        Value.Rec saved = (Value.Rec) world.kernel(o.node(), o.part()).save();
+        Value.Rec roles = saved.rec("roles");
         Value.Rec access = roles.rec("access");
         State after = new State(
                 row(access.get("row")),
@@ -105,7 +107,8 @@ final class RegisterRecording extends Recording {
                 access.num("highestTerm"),
                 access.num("highestVersion"),
                 roles.rec("lead").num("token"));
-        long awaited = access.flag("waiting") ? access.num("request") : 0;
+        long repeated = saved.rec(RegisterKernel.LATE_ANSWERS).num("unanswered");
+        long awaited = access.flag("waiting") ? access.num("request") - repeated : 0;
         receives(o, node, after, awaited != node.awaited, steps);
         acts(o, node.state, after, steps);
         if (!steps.isEmpty() || !after.equals(node.state)) {
@@ -127,7 +130,7 @@ final class RegisterRecording extends Recording {
         if (body instanceof ElectionMessage.RowAnswer answer && isAnswered) {
             // only now it is known which of the answers under way is the one of the model
             Event sent = answers.get(o.messageNumber());
-            if (sent.index() < node.requestedAt && answer.request() == node.awaited) {
+            if (sent.index() < node.requestedAt && answer.request() >= node.awaited) {
                 steps.add(List.of(
                         "Stray", row(answer.row()))); // to an earlier process, whose request had the same number
             } else {

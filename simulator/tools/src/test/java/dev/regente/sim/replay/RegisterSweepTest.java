@@ -11,8 +11,10 @@ import dev.regente.sim.election.ElectionScenarios;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.election.Nomination;
 import dev.regente.sim.election.RegisterProgram;
+import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
@@ -130,6 +132,47 @@ class RegisterSweepTest {
 
     private static ScenarioRun.Outcome run(String yaml) {
         return new ScenarioRun(ScenarioYaml.read("test", yaml)).run();
+    }
+
+    /** L1 up to its edge: every answer takes the same share of the lease, and every other seed draws a quarter of it. */
+    @ParameterizedTest
+    @CsvSource({"tokens, 1", "tokens, 3", "leased, 1", "leased, 3"})
+    void steadilySlowDatabaseElectsAndReplacesALeader(String safety, int candidates) {
+        for (long seed = 1; seed <= SCHEDULES; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            long lease = 8 * random.nextLong(125, 2_500);
+            long answer = seed % 2 == 0 ? lease / 4 : random.nextLong(lease / 4);
+            long oneWay = random.nextLong(answer / 4, answer / 2 + 1);
+            long calm = 10_000 + 3 * lease;
+            ScenarioRun.Outcome outcome = run(
+                    """
+                    name: a slow database
+                    seed: %d
+                    until: %dms
+                    cluster: { algorithm: database, safety: %s, nodes: %d, lease: %dms }
+                    network: { latency: %dms }
+                    storage: { sync: %dms }
+                    faults: [{ at: %dms, crash: leader, for: 1s }]
+                    """.formatted(seed, 2 * calm, safety, candidates + 1, lease, oneWay, answer - 2 * oneWay, calm));
+            assertThat(outcome.violations()).as("seed %d", seed).isEmpty();
+            assertThat(outcome.findings()).as("seed %d", seed).isEmpty();
+            assertThat(outcome.report().get("timeToElectMillis"))
+                    .as("seed %d", seed)
+                    .isNotNull();
+        }
+    }
+
+    /** The check of L1 counts within the guarantee, and only there. */
+    @ParameterizedTest
+    @CsvSource({"1870ms, true", "1880ms, false"})
+    void simulatorAssumesAnswersWithinAQuarterOfTheLease(String latency, boolean isPromised) {
+        Scenario scenario = ScenarioYaml.read("test", """
+                name: a slow database
+                cluster: { algorithm: database, nodes: 3, lease: 15s }
+                network: { latency: %s }
+                """.formatted(latency));
+        assertThat(new Assumptions(scenario).firstBroken(Set.of(Assumption.ANSWERS_IN_TIME)) == null)
+                .isEqualTo(isPromised);
     }
 
     /** A round trip takes 20 ms. */

@@ -125,8 +125,10 @@ class TraceValidationIT {
         // answers to a process may reach its successor
         String quickRestarts = leased + "; until=3s; latency={ uniform: [1ms, 120ms] }; faults.0.lasting=5ms;"
                 + " faults.0.every={ exponential: 150ms }; faults.0.until=2s";
+        // every answer comes after the candidate has asked again
+        String lateAnswers = leased + "; lease=2s; timeout=200ms; latency={ uniform: [110ms, 240ms] }";
         validate(
-                List.of(leased, deleted, quickRestarts),
+                List.of(leased, deleted, quickRestarts, lateAnswers),
                 List.of(
                         new Mutant(leased + "; without=[own-version]", 2, "cannot take the step SendWrite"),
                         new Mutant(leased + "; without=[above-all-seen]", 4, "cannot take the step SendWrite"),
