@@ -32,6 +32,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             return size() > MAX_REMEMBERED;
         }
     };
+    private final boolean hasStore;
     private int self;
     private EventJson json;
     private final PrintStream out;
@@ -40,6 +41,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     EventPrinter(int self, boolean json, PrintStream out) {
         this.self = self;
+        this.hasStore = self == 0; // a store gives the number later
         this.json = json ? new EventJson(self) : null;
         this.out = out;
     }
@@ -92,6 +94,9 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             }
         }
         String reason = EventJson.reason(event);
+        if (hasStore && event.kind() == Kind.REVOKED && reason.equals("quorum-lost")) {
+            reason += " (the lease ended before the lease store had renewed it)";
+        }
         return (reason.isEmpty() ? line : line.append(": ").append(reason)).toString();
     }
 }

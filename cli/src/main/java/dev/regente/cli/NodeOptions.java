@@ -21,8 +21,6 @@ import picocli.CommandLine.Spec;
 
 /** The options of a node that takes part in an election, for {@code regente node} and {@code regente run}. */
 final class NodeOptions {
-    private static final Duration STORE_LEASE = Duration.ofSeconds(3);
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
 
@@ -90,8 +88,8 @@ final class NodeOptions {
 
     /** Returns the lease. A store is slower than a voter, so its default is longer. */
     Duration lease() {
-        boolean isTooShort = hasStore() && !isGiven("--lease") && timing.lease().compareTo(STORE_LEASE) < 0;
-        return isTooShort ? STORE_LEASE : timing.lease();
+        boolean isTooShort = hasStore() && !isGiven("--lease") && timing.lease().compareTo(store.defaultLease()) < 0;
+        return isTooShort ? store.defaultLease() : timing.lease();
     }
 
     private boolean isGiven(String option) {

@@ -4,6 +4,7 @@ import dev.regente.election.kubernetes.KubernetesLeases;
 import dev.regente.election.lease.LeaseStore;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import picocli.CommandLine.Option;
 
 /** The options that let a lease store confirm the leader, in the place of a majority of fixed nodes. */
@@ -12,7 +13,8 @@ final class StoreOptions {
             names = "--kubernetes",
             description =
                     "Elect on Kubernetes Leases, with KUBECONFIG or the service account of this pod. Needs no --id,"
-                            + " --peers or --data. Give each application of a namespace its own --cluster.")
+                            + " --peers or --data. Give each application of a namespace its own --cluster. The default of"
+                            + " --lease is then 15s.")
     private boolean kubernetes;
 
     @Option(
@@ -38,6 +40,11 @@ final class StoreOptions {
             throw new IllegalArgumentException("--database-password belongs to --database");
         }
         return kubernetes ? "--kubernetes" : database == null ? null : "--database";
+    }
+
+    /** Returns the default lease of the store that is {@link #given}, without opening it. */
+    Duration defaultLease() {
+        return kubernetes ? KubernetesLeases.DEFAULT_LEASE : Duration.ofSeconds(3);
     }
 
     /** Returns the store that is {@link #given}. The launcher adds its libraries to the class path only if one is. */

@@ -80,7 +80,7 @@ class LeaseStoreCommandsIT {
             environment.put(
                     "KUBECONFIG", server.directory().resolve("kubeconfig").toString());
             environment.put("HOSTNAME", "pod-a");
-            Process first = start("run", "--kubernetes", "--", "sh", "-c", PRINTS + "exec sleep 600");
+            Process first = start("run", "--kubernetes", "--lease=5s", "--", "sh", "-c", PRINTS + "exec sleep 600");
             awaitOutput(first, "runs on 1 with 1");
             assertThat(server.kubectl("get", "lease", "regente")).contains("pod-a_n1");
 

@@ -32,13 +32,17 @@ final class ApiServer {
     /** Before this moment no request is sent, because the server has asked for a pause. */
     private volatile long resumeNanos = System.nanoTime();
 
+    private volatile long throttledNanos;
+
     ApiServer(Access access) {
         this.access = access;
     }
 
     /** Returns any answer but 401 and 429. The JDK may send a request twice if a connection breaks, so each write has a condition. */
     Answer send(String method, String path, @Nullable JsonNode body, int timeoutMillis) throws IOException {
-        if (resumeNanos - System.nanoTime() > 0) {
+        // no pause is longer than the wait for an answer, which the caller has fitted to its lease
+        long now = System.nanoTime();
+        if (resumeNanos - now > 0 && now - throttledNanos < TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
             throw throttled();
         }
         String token = access.tokens().get(false);
@@ -58,8 +62,10 @@ final class ApiServer {
     }
 
     private static IOException throttled() {
-        return new IOException("429 Too Many Requests: it is overloaded or throttles this client, which pauses as"
-                + " Retry-After says; a FlowSchema can give Leases priority");
+        return new OutageException(
+                "429 Too Many Requests: it is overloaded or throttles this client, which pauses as"
+                        + " Retry-After says; a FlowSchema can give Leases priority",
+                null);
     }
 
     /** One deadline covers the name's resolution, the connection, the request and the whole answer. */
@@ -73,7 +79,7 @@ final class ApiServer {
             transfer.cancel(true);
             Background.start(
                     "disconnect", Executors.callable(http::disconnect)); // it waits for a read that is under way
-            throw new IOException(
+            throw OutageException.unlessRefusedByTls(
                     e instanceof SocketTimeoutException
                             ? "timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms"
                             : "no connection to " + access.server() + through() + ": " + e
@@ -100,7 +106,8 @@ final class ApiServer {
         int status = http.getResponseCode();
         if (status == TOO_MANY_REQUESTS) {
             long seconds = Math.max(1, Math.min(http.getHeaderFieldInt("Retry-After", 1), MOST_PAUSE_SECONDS));
-            resumeNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+            throttledNanos = System.nanoTime();
+            resumeNanos = throttledNanos + TimeUnit.SECONDS.toNanos(seconds);
         }
         ByteArrayOutputStream answer = new ByteArrayOutputStream();
         try (InputStream in = status < 400 ? http.getInputStream() : http.getErrorStream()) {

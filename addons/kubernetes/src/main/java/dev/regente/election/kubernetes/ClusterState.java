@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.lease.Candidate;
 import dev.regente.election.lease.LeaseRecord;
+import dev.regente.election.lease.LeaseStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.function.Predicate;
  */
 final class ClusterState {
     private static final String STATE = "state";
+    private static final long SLOW_MILLIS = 500;
 
     private final Leases leases;
     private final String name;
@@ -31,6 +33,7 @@ final class ClusterState {
 
     private long storedMillis;
     private List<Candidate> candidates = List.of();
+    private LeaseStore.Operations renewals = () -> {};
 
     ClusterState(Leases leases, String name) {
         this.leases = leases;
@@ -43,11 +46,25 @@ final class ClusterState {
         longestMillis = Math.max(longestMillis, lease.toMillis());
     }
 
-    /** Stores the token and the lease of a record <em>before</em> that is written: it may be deleted in the next moment. */
+    /** See {@link LeaseStore.Session#yieldTo}. */
+    void yieldTo(LeaseStore.Operations work) {
+        renewals = work;
+    }
+
+    /**
+     * Stores the token and the lease of a record <em>before</em> that is written: it may be deleted in the next moment. Fails if that has
+     * used up too much of the record's lease; the next attempt has a new lease, and nothing to store.
+     */
     void cover(LeaseRecord next) throws IOException {
         observe(next.token(), next.lease());
         if (next.token() > storedToken || next.lease().toMillis() > storedMillis) {
+            long began = System.nanoTime();
             refresh();
+            long millis = (System.nanoTime() - began) / 1_000_000;
+            if (next.holder() != 0
+                    && millis > Math.max(SLOW_MILLIS, next.lease().toMillis() / 4)) {
+                throw new IOException("storing the next token in " + name + " took " + millis + " ms");
+            }
         }
     }
 
@@ -70,7 +87,9 @@ final class ClusterState {
     /** Changes the candidates by their numbers, atomically. The function may be called again; returns its last result. */
     boolean update(Predicate<SortedMap<Integer, Candidate>> change) throws IOException {
         for (int attempt = 0; attempt < Leases.ATTEMPTS; attempt++) {
+            renewals.run();
             Lease lease = leases.get(name);
+            renewals.run(); // not later: it may raise the highest token, which the write must have
             JsonNode before = lease.annotation(STATE);
             observe(
                     before.path("highestToken").asLong(),

@@ -6,6 +6,8 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,13 +29,18 @@ import org.jspecify.annotations.Nullable;
  * that of all of them or a restore of etcd.
  */
 public final class KubernetesLeases implements LeaseStore {
+    /** The lease of an election that sets none: 15 s, as for the components of Kubernetes itself. */
+    public static final Duration DEFAULT_LEASE = Duration.ofSeconds(15);
+
+    private static final Duration DEFAULT_RENEWAL = Duration.ofSeconds(2);
     private static final Path SERVICE_ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
 
     private final ApiServer server;
     private final String namespace;
     private final @Nullable String address;
+    private final boolean startsInOutage;
 
-    private KubernetesLeases(ApiServer server, String namespace, @Nullable String address) {
+    private KubernetesLeases(ApiServer server, String namespace, @Nullable String address, boolean startsInOutage) {
         if (!namespace.matches("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?")) {
             throw new IllegalArgumentException(
                     "'" + namespace + "' is not a namespace: that has 1 to 63 of a-z, 0-9 and -");
@@ -41,10 +48,11 @@ public final class KubernetesLeases implements LeaseStore {
         this.server = server;
         this.namespace = namespace;
         this.address = address;
+        this.startsInOutage = startsInOutage;
     }
 
     private static KubernetesLeases of(Access access) {
-        return new KubernetesLeases(new ApiServer(access), access.namespace(), null);
+        return new KubernetesLeases(new ApiServer(access), access.namespace(), null, false);
     }
 
     /**
@@ -94,14 +102,23 @@ public final class KubernetesLeases implements LeaseStore {
 
     /** Returns a store whose Leases are in this namespace, and not in that of the pod or the context. */
     public KubernetesLeases inNamespace(String name) {
-        return new KubernetesLeases(server, name, address);
+        return new KubernetesLeases(server, name, address, startsInOutage);
     }
 
     /** Sets the {@code host:port} at which other candidates reach this one, if that is not the pod's address and the port that it opens. */
     public KubernetesLeases reachableAt(String hostAndPort) {
-        KubernetesLeases store = new KubernetesLeases(server, namespace, Objects.requireNonNull(hostAndPort));
+        KubernetesLeases store =
+                new KubernetesLeases(server, namespace, Objects.requireNonNull(hostAndPort), startsInOutage);
         store.settings(); // refuses a wrong address
         return store;
+    }
+
+    /**
+     * Returns a store with which a node starts during timeouts, refused connections, 429 or 5xx, and is a follower until the API server
+     * answers. Missing rights and wrong certificates still fail the start.
+     */
+    public KubernetesLeases startingDuringOutages() {
+        return new KubernetesLeases(server, namespace, address, true);
     }
 
     /**
@@ -121,6 +138,23 @@ public final class KubernetesLeases implements LeaseStore {
     @Override
     public Settings settings() {
         return new Settings("API server", false, true, address, Settings.INTERVAL);
+    }
+
+    @Override
+    public Duration defaultLease() {
+        return DEFAULT_LEASE;
+    }
+
+    /** Returns 2 s for the default lease, and as much more for a longer one. */
+    @Override
+    public Duration renewalInterval(Duration lease) {
+        Duration scaled = lease.dividedBy(DEFAULT_LEASE.toSeconds()).multipliedBy(DEFAULT_RENEWAL.toSeconds());
+        return Collections.min(List.of(lease.dividedBy(3), Collections.max(List.of(DEFAULT_RENEWAL, scaled))));
+    }
+
+    @Override
+    public boolean startsDespite(IOException failure) {
+        return startsInOutage && failure instanceof OutageException;
     }
 
     /** In a pod, that is the name of the pod. */

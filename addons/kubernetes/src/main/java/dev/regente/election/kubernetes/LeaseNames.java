@@ -10,7 +10,7 @@ import java.util.Locale;
 /** The names of the Leases of a cluster. They are stored, so they never change; different objects never share one. */
 record LeaseNames(String cluster) {
     /** What the library calls the only election of a node. */
-    private static final String SINGLE_ELECTION = "election";
+    static final String SINGLE_ELECTION = "election";
 
     private static final int MAX_PART = 63;
     private static final int HASH_BYTES = 8;

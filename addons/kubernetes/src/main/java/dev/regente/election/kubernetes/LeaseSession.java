@@ -142,6 +142,11 @@ final class LeaseSession implements LeaseStore.Session {
     }
 
     @Override
+    public void yieldTo(LeaseStore.Operations renewals) {
+        state.yieldTo(renewals);
+    }
+
+    @Override
     public List<Candidate> candidates() throws IOException {
         if (!hasFreshList) {
             state.refresh();
@@ -153,10 +158,19 @@ final class LeaseSession implements LeaseStore.Session {
     @Override
     public boolean join(Candidate candidate) throws IOException {
         state.observe(0, candidate.lease());
-        boolean hasJoined = state.update(listed ->
-                listed.computeIfAbsent(candidate.number(), free -> candidate).isSame(candidate));
+        // a candidate that has run before keeps its number
+        boolean hasJoined = (candidate.heartbeats() > 0 || !takesNumberOfHolder(candidate))
+                && state.update(listed -> listed.computeIfAbsent(candidate.number(), free -> candidate)
+                        .isSame(candidate));
         leases.fitTimeoutTo(candidate.lease());
         return hasJoined;
+    }
+
+    /** The holder is missing from the list until its next heartbeat, if the state was deleted. */
+    private boolean takesNumberOfHolder(Candidate candidate) throws IOException {
+        JsonNode record = leases.get(names.election(LeaseNames.SINGLE_ELECTION)).annotation(RECORD);
+        return record.path("holder").asInt() == candidate.number()
+                && record.path("identity").asLong() != candidate.identity();
     }
 
     @Override

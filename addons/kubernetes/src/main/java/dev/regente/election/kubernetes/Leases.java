@@ -3,6 +3,7 @@ package dev.regente.election.kubernetes;
 import static java.net.HttpURLConnection.HTTP_CONFLICT;
 import static java.net.HttpURLConnection.HTTP_CREATED;
 import static java.net.HttpURLConnection.HTTP_FORBIDDEN;
+import static java.net.HttpURLConnection.HTTP_INTERNAL_ERROR;
 import static java.net.HttpURLConnection.HTTP_NOT_FOUND;
 import static java.net.HttpURLConnection.HTTP_OK;
 
@@ -19,14 +20,14 @@ final class Leases {
     /** How often an operation begins again after a conflict: as many candidates may write one object at the same moment. */
     static final int ATTEMPTS = 64;
 
-    private static final int LEAST_TIMEOUT_MILLIS = 2_000;
-    private static final int MOST_TIMEOUT_MILLIS = 10_000;
+    private static final int LEAST_TIMEOUT_MILLIS = 1_000;
+    private static final int FIRST_TIMEOUT_MILLIS = 10_000;
     private static final int MAX_MESSAGE_CHARS = 400;
 
     private final ApiServer server;
     private final String namespace;
     private final String path;
-    private volatile int timeoutMillis = MOST_TIMEOUT_MILLIS;
+    private volatile int timeoutMillis = FIRST_TIMEOUT_MILLIS;
 
     Leases(ApiServer server, String namespace) {
         this.server = server;
@@ -43,9 +44,9 @@ final class Leases {
         }
     }
 
-    /** Gives up a request early enough that another one can still renew this lease. */
+    /** Gives up a request later than the quarter of this lease that an answer may take, but so that another one can still renew it. */
     void fitTimeoutTo(Duration lease) {
-        timeoutMillis = (int) Math.max(LEAST_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, MOST_TIMEOUT_MILLIS));
+        timeoutMillis = (int) Math.max(LEAST_TIMEOUT_MILLIS, Math.min(lease.toMillis() / 3, Integer.MAX_VALUE));
     }
 
     /** Reads the present version, never a cached one. If there is none, the result does not {@linkplain Lease#exists exist}. */
@@ -96,7 +97,8 @@ final class Leases {
         if (answer.status() == HTTP_FORBIDDEN) {
             throw new IOException("403 Forbidden: " + said + adviceFor(said));
         }
-        throw new IOException(
-                "status " + answer.status() + " for " + verb + " of the Lease " + namespace + "/" + name + ": " + said);
+        String what =
+                "status " + answer.status() + " for " + verb + " of the Lease " + namespace + "/" + name + ": " + said;
+        throw answer.status() >= HTTP_INTERNAL_ERROR ? new OutageException(what, null) : new IOException(what);
     }
 }

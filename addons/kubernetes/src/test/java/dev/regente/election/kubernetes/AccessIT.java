@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -33,7 +34,11 @@ class AccessIT {
     Path directory;
 
     private Election election(KubernetesLeases store) {
-        return Election.builder(cluster).register(store).safety(Safety.TOKENS).build();
+        return Election.builder(cluster)
+                .register(store)
+                .safety(Safety.TOKENS)
+                .lease(Duration.ofSeconds(3))
+                .build();
     }
 
     private KubernetesLeases as(String user) throws Exception {
@@ -69,7 +74,8 @@ class AccessIT {
 
     @Test
     void startWithoutARoleSaysWhatIsMissing() throws Exception {
-        try (Election election = election(TestCluster.store().inNamespace("kube-public"))) {
+        try (Election election =
+                election(TestCluster.store().inNamespace("kube-public").startingDuringOutages())) {
             assertThatThrownBy(election::start)
                     .isInstanceOfSatisfying(ElectionStartException.class, e -> assertThat(e.isTemporary())
                             .isTrue())

@@ -37,6 +37,7 @@ class FaultRunIT {
         KILL,
         PAUSE,
         CUT,
+        SLOW_ANSWERS,
         DELETE,
         DELETE_UNDER_A_CUT_LEADER,
         DELETE_STATE,
@@ -118,6 +119,13 @@ class FaultRunIT {
                 Thread.sleep(lasting);
                 nodes.tell(leader, "heal");
                 proxies.get(leader - 1).heal();
+            }
+            case SLOW_ANSWERS -> {
+                // from well within a quarter of the lease to beyond the deadline of a request
+                proxies.forEach(
+                        proxy -> proxy.toCaller().delay(Duration.ofMillis(100 + random.nextInt(LEASE_MILLIS / 2))));
+                Thread.sleep(2 * lasting);
+                proxies.forEach(FaultProxy::heal);
             }
             case DELETE -> {
                 Map<String, Long> before = lastTokens();

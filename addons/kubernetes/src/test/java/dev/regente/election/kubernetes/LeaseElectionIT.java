@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionNode;
+import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
+import dev.regente.election.RevokeReason;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
 import dev.regente.election.lease.Candidate;
@@ -133,6 +135,25 @@ class LeaseElectionIT {
         LeaseRecord unknown = store().open(cluster).read("election");
         assertThat(unknown.token()).isEqualTo(41);
         assertThat(unknown.lease()).isEqualTo(LONG);
+    }
+
+    @Test
+    void newcomerDoesNotTakeTheNumberOfTheHolderAfterTheStateWasDeleted() throws Exception {
+        take(store().open(cluster), 1);
+        TestCluster.deleteLease(new LeaseNames(cluster).state());
+        assertThat(start(builder()).config().self().number()).isEqualTo(2);
+    }
+
+    @Test
+    void leaderStopsWhenItsLeaseNamesAnotherElector() throws Exception {
+        BlockingQueue<RevokeReason> ends = new LinkedBlockingQueue<>();
+        Election election = start(builder().safety(Safety.TOKENS).lease(LONG).onRevoked((lead, why) -> ends.add(why)));
+        leads.take();
+        server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"old\"}}");
+        // brings the next write forward
+        election.control().request(new ElectionRequest.TermFloor(5));
+        assertThat(ends.take()).isEqualTo(RevokeReason.SUPERSEDED);
+        awaitExplanation(election, "held by 'old'");
     }
 
     @Test

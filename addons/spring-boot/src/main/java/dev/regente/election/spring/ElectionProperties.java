@@ -24,7 +24,7 @@ import org.springframework.boot.convert.DurationStyle;
  * @param algorithm Algorithm that chooses the candidate: bully or ring.
  * @param heartbeat Time between two heartbeats of a leader.
  * @param timeout Time without a heartbeat after which a leader is suspected.
- * @param lease How long a voter supports a leader, at the level leased. With a database: 3s, unless set.
+ * @param lease How long a voter supports a leader, at the level leased. Unless set: 3s with a database, 15s with Kubernetes.
  * @param key File with the key that the nodes share, as the command "regente key" makes it.
  * @param insecure Whether nodes on other machines may take part without a key.
  * @param slots Directory for the slots of scheduled jobs, where all nodes run on one machine. Otherwise they are kept in the application's database.

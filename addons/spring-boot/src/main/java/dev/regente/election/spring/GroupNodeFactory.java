@@ -41,6 +41,16 @@ final class GroupNodeFactory {
             Settings given = store.settings();
             return new Settings(given.name(), given.keepsKey(), false, null, given.interval());
         }
+
+        @Override
+        public Duration renewalInterval(Duration lease) {
+            return store.renewalInterval(lease);
+        }
+
+        @Override
+        public boolean startsDespite(IOException failure) {
+            return store.startsDespite(failure);
+        }
     }
 
     GroupNodeFactory(

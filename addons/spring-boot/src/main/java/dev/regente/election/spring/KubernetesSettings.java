@@ -23,7 +23,8 @@ final class KubernetesSettings {
     }
 
     LeaseStore leases(@Nullable String reachableAt) {
-        return reachableAt == null || reachableAt.isBlank() ? open() : open().reachableAt(reachableAt);
+        KubernetesLeases leases = open().startingDuringOutages();
+        return reachableAt == null || reachableAt.isBlank() ? leases : leases.reachableAt(reachableAt);
     }
 
     SlotStore slots() {

@@ -78,10 +78,10 @@ class KubernetesJobsIT {
     void jobMovesWithTheLeadershipAndKeepsItsSlotsInLeases() throws Exception {
         try (KubeApiServer server = KubeApiServer.start(directory)) {
             AnnotationConfigApplicationContext second;
-            try (AnnotationConfigApplicationContext first = start("any", "")) {
+            try (AnnotationConfigApplicationContext first = start("regente.safety", "tokens")) {
                 first.getBean(Job.class).runs().take();
-                assertThat(first.getBean(Election.class).config().lease()).hasSeconds(3);
-                second = start("any", "");
+                assertThat(first.getBean(Election.class).config().lease()).hasSeconds(15);
+                second = start("regente.safety", "tokens");
             }
             try (second) {
                 second.getBean(Job.class).runs().take();
@@ -93,10 +93,11 @@ class KubernetesJobsIT {
 
     @Test
     @Timeout(600)
-    void groupsAreSpreadWithoutConnections() throws Exception {
+    void groupsStartDuringAnOutageAndAreSpreadWithoutConnections() throws Exception {
         try (KubeApiServer server = KubeApiServer.start(directory);
                 Instances instances = new Instances()) {
             List<Map<String, Election>> groups = new ArrayList<>();
+            server.kill();
             for (int count : new int[] {2, 1}) {
                 groups.add(instances
                         .start(
@@ -108,6 +109,11 @@ class KubernetesJobsIT {
                                 "KUBECONFIG=" + directory.resolve("kubeconfig"))
                         .getBean(LeaderOnlyJobs.class)
                         .groupElections());
+                if (count == 2) {
+                    Instances.await(
+                            () -> groups.get(0).get("mail").explain().toString().contains("failed at the start"));
+                    server.startAgain();
+                }
                 Instances.await(() -> groups.stream()
                         .allMatch(each -> each.values().stream()
                                         .filter(Election::isLeader)
