@@ -30,7 +30,7 @@ public final class Fabric8Elector {
                         .withRenewDeadline(lease.multipliedBy(10).dividedBy(15))
                         .withRetryPeriod(lease.multipliedBy(2).dividedBy(15))
                         .withReleaseOnCancel(true)
-                        .withLeaderCallbacks(new LeaderCallbacks(self::reportOwnLead, () -> {}, leader -> {}))
+                        .withLeaderCallbacks(new LeaderCallbacks(self::reportOwnLead, self::reportEndOfOwnLead, leader -> {}))
                         .build())
                 .build()
                 .start();

@@ -40,6 +40,11 @@ record Peer(int id, List<String> addresses, String directory, int heartbeatMilli
         System.out.println("{\"event\":\"leads\",\"nanos\":" + System.nanoTime() + "}");
     }
 
+    /** Reports that this node leads no more. */
+    void reportEndOfOwnLead() {
+        System.out.println("{\"event\":\"revoked\",\"nanos\":" + System.nanoTime() + "}");
+    }
+
     /** Runs until the process is terminated or its parent has ended. Calls {@code leave} first, unless killed. */
     static void run(Runnable leave) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(leave));
