@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DynamicTest;
@@ -35,6 +34,8 @@ class StalledCollaboratorsIT {
     private static final int LEASE_LOOKS = (int) Stalls.LEASE.toMillis() / 10;
     /** The 11 s of {@code close()}, and the same margin. */
     private static final int CLOSE_LOOKS = 1_100 + OVERLAP_LOOKS;
+    /** Five minutes, which only end a test that hangs. */
+    private static final int HANG_LOOKS = 30_000;
     /** The cases mostly wait. */
     private static final int AT_ONCE = 8;
 
@@ -100,21 +101,16 @@ class StalledCollaboratorsIT {
                 victim.stalled();
 
                 leader.cutOff(true);
-                int worked = await("the end of the first worker", () -> leader.token() != token);
                 // a slow event loop may renew the lease before it is cut off
-                if (blocks) {
-                    assertThat(worked)
-                            .as("%s: looks until the worker ends", name)
-                            .isLessThan(LEASE_LOOKS + OVERLAP_LOOKS);
-                }
+                int limit = blocks ? LEASE_LOOKS + OVERLAP_LOOKS : HANG_LOOKS;
+                await("the end of the first worker", limit, () -> leader.token() != token);
                 leader.cutOff(false);
                 await("a call of the collaborator", stall::wasCalled);
                 awaitWorker(token);
 
                 Thread closing = new Thread(victim::close);
                 closing.start();
-                int looks = await("the end of close()", () -> !closing.isAlive());
-                assertThat(looks).as("%s: looks until close() returns", name).isLessThan(CLOSE_LOOKS);
+                await("the end of close()", CLOSE_LOOKS, () -> !closing.isAlive());
                 stall.end();
                 await("the end of the closed worker", () -> victim.token() == 0);
                 awaitWorker(token);
@@ -139,21 +135,22 @@ class StalledCollaboratorsIT {
             return found.get(0);
         }
 
-        /** Returns the number of looks. Fails if two workers run meanwhile. */
-        private int await(String what, Callable<Boolean> condition) throws Exception {
-            long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-            int looks = 0;
-            for (; !condition.call(); looks++) {
+        private void await(String what, Callable<Boolean> condition) throws Exception {
+            await(what, HANG_LOOKS, condition);
+        }
+
+        /** Fails after the limit, or if two workers run meanwhile. */
+        private void await(String what, int mostLooks, Callable<Boolean> condition) throws Exception {
+            for (int looks = 0; !condition.call(); looks++) {
                 overlapLooks = running().size() > 1 ? overlapLooks + 1 : 0;
                 assertThat(overlapLooks)
                         .as("%s: two workers run: %s", name, workers)
                         .isLessThan(OVERLAP_LOOKS);
-                assertThat(System.nanoTime() - end)
+                assertThat(looks)
                         .as("%s: waits for %s: %s", name, what, workers)
-                        .isNegative();
+                        .isLessThan(mostLooks);
                 Thread.sleep(10);
             }
-            return looks;
         }
     }
 }
