@@ -364,13 +364,13 @@ class ArchitectureTest {
                 .check(main);
     }
 
-    /** A logger of SLF4J would let a blocked appender stop the thread that calls it. The proxy is chosen before the start. */
+    /** A logger of SLF4J would let a blocked appender stop the thread that calls it. */
     @Test
     void librariesLogOnlyThroughTheirOwnLog() {
         noClasses()
                 .that(resideInAPackage("dev.regente.election.."))
                 .and()
-                .haveNameNotMatching("dev\\.regente\\.election\\.(loop\\.Log(Queue)?|kubernetes\\.Proxies)")
+                .haveNameNotMatching("dev\\.regente\\.election\\.loop\\.Log(Queue)?")
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("org\\.slf4j\\..*|java\\.util\\.logging\\..*|java\\.lang\\.System\\$Logger")
