@@ -18,6 +18,7 @@ import org.slf4j.event.Level;
  */
 final class OperatorLog implements NodeListener {
 
+    private static final long WARN_AGAIN_NANOS = 60_000_000_000L;
     private static final Map<String, String> REASONS = Map.ofEntries(
             Map.entry("silent", "was not heard for longer than --timeout: it hangs, is paused, or the network broke"),
             Map.entry("connection-closed", "no longer answers: its process ended or is paused, or the network broke"),
@@ -53,6 +54,11 @@ final class OperatorLog implements NodeListener {
     /** The last suspected node and the reason. */
     private String suspicion = "";
 
+    /** The term and time of the last warning that the leadership is at risk. */
+    private long warnedTerm;
+
+    private long warnedNanos;
+
     private boolean stopping;
     private final Set<NodeId> disconnected = new HashSet<>();
     private final Set<NodeId> connected = new TreeSet<>();
@@ -80,11 +86,7 @@ final class OperatorLog implements NodeListener {
         switch (event.kind()) {
             case SUSPECT -> suspicion = ": " + event.node() + " " + describe(event.reason());
             case LEADER -> leader(Optional.ofNullable(event.node()), event);
-            case AT_RISK ->
-                log.accept(
-                        Level.WARN,
-                        "no majority of nodes answers " + self + ", which is connected with " + connected
-                                + ": no sale is recorded until one does, and its lead ends soon otherwise");
+            case AT_RISK -> atRisk(event);
             case REVOKED ->
                 log.accept(
                         Level.WARN,
@@ -92,6 +94,19 @@ final class OperatorLog implements NodeListener {
             default -> {
                 // other events do not explain a change
             }
+        }
+    }
+
+    /** Warns once a minute in each term: on slow links every heartbeat is answered that late. */
+    private void atRisk(ElectionEvent event) {
+        if (event.term() != warnedTerm || event.nanos() - warnedNanos >= WARN_AGAIN_NANOS) {
+            warnedTerm = event.term();
+            warnedNanos = event.nanos();
+            log.accept(
+                    Level.WARN,
+                    "no majority of nodes answers " + self + " promptly (it is connected with " + connected
+                            + "): sales wait for a majority, and its leadership ends if none answers within --timeout."
+                            + " If this warning repeats while sales succeed, the links are slow: raise --timeout");
         }
     }
 

@@ -69,6 +69,17 @@ class OperatorLogTest {
                         "INFO n2 says of itself: all is well");
     }
 
+    /** On slow links the leadership is at risk after every heartbeat. */
+    @Test
+    void riskIsLoggedOncePerMinuteAndTerm() {
+        for (long millis = 0; millis < 90_000; millis += 100) {
+            log.logEvent(new ElectionEvent(ElectionEvent.Kind.AT_RISK, N1, 4, false, "", null, millis * 1_000_000, 0));
+        }
+        assertThat(lines).hasSize(2).allMatch(line -> line.startsWith("WARN no majority of nodes answers n1"));
+        log.logEvent(new ElectionEvent(ElectionEvent.Kind.AT_RISK, N1, 5, false, "", null, 90_000_000_000L, 0));
+        assertThat(lines).hasSize(3);
+    }
+
     @Test
     void stoppingNodeDoesNotLogOthersAsGone() {
         on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
