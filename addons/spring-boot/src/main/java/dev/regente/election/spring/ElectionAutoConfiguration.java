@@ -8,6 +8,7 @@ import dev.regente.election.EligibilityCheck;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
+import dev.regente.election.observe.QueuedLog;
 import java.nio.file.Path;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,6 +31,7 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @ConditionalOnMissingBean(LeaderElection.class)
 @EnableConfigurationProperties(ElectionProperties.class)
 public class ElectionAutoConfiguration {
+    private static final QueuedLog LOG = QueuedLog.of(ElectionAutoConfiguration.class);
 
     /** Matches if the properties ask for an election. */
     static final class Configured extends SpringBootCondition {
@@ -90,7 +92,14 @@ public class ElectionAutoConfiguration {
         }
         metrics.forEach(builder::metrics);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
-        return builder.build();
+        Election election = builder.build();
+        if (!new NodeSettings(environment).peers().isBlank()
+                && election.config().data().isEmpty()) {
+            LOG.warn("regente.peers is set without regente.data, so this node forgets its votes when it stops: fencing"
+                    + " tokens can repeat, and at level leased one of several voters waits for one lease after each start."
+                    + " Set regente.data to a directory that outlives the process");
+        }
+        return election;
     }
 
     @Bean
