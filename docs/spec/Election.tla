@@ -9,7 +9,7 @@
    Mut: the rules taken out. Names in capitals are those of dev.regente.election.protocol.Rule; the others are parts of a rule,
    or faults, that the kernel has no switch for. Opt: "guard" watches a guarded resource, "directed" allows only the
    campaigns of one counterexample, "bootCheck", "carry" and "noRelease" are readings of the text. With "returns" a restarted node finds the oldest copy of
-   its disk (R13). *)
+   its disk (R13). With "noDisk" it finds nothing; tokens may then repeat, and only S2 is checked. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, Cands, None, MaxT, D, MaxRestart, Leased, Mut, Opt
 
@@ -48,7 +48,7 @@ Init ==
 Ended(w) == (w.over /\ ~M("ENDED_LEAD_STAYS_ENDED")) \/ (w.out /\ ~M("expiredStaysEnded"))   \* R8: lt is never active again
 
 (* Next values, without the messages that can have no effect any more (exact; it only saves states). *)
-Lossy == M("PROMISE_DURABLE") \/ M("ACK_RAISES_PROMISE") \/ M("recordLost") \/ M("MUTE_WHEN_RETURNED") \/ M("PROMISE_ONCE") \/ M("ackLower")
+Lossy == O("noDisk") \/ M("PROMISE_DURABLE") \/ M("ACK_RAISES_PROMISE") \/ M("recordLost") \/ M("MUTE_WHEN_RETURNED") \/ M("PROMISE_ONCE") \/ M("ackLower")
 Low(d) == CHOOSE x \in {d[n].pT : n \in Nodes} : \A n \in Nodes : x <= d[n].pT
 Set(d, w, S, V, H, A, R) ==
   LET lo == Low(d)
@@ -79,8 +79,9 @@ Errs(n, t) ==
      (IF holder[t][1] \notin {None, n} THEN {"S1"} ELSE {})
   \cup (IF (holder[t][1] = n /\ holder[t][2] # dur[n].boot) \/ (\E u \in Terms : u > t /\ holder[u][1] = n) THEN {"TOK"} ELSE {})
   \cup (IF Leased /\ (\E u \in Terms : u > t /\ holder[u][1] # None) THEN {"ORD"} ELSE {})
-Note(n, t) == /\ err' = err \cup Errs(n, t)
-              /\ holder' = [holder EXCEPT ![t] = <<n, dur[n].boot>>]
+Note(n, t) == IF O("noDisk") THEN UNCHANGED <<holder, err>>
+              ELSE /\ err' = err \cup Errs(n, t)
+                   /\ holder' = [holder EXCEPT ![t] = <<n, dur[n].boot>>]
 
 (* ------------------------------- actions ------------------------------- *)
 MayGrant(v, c, b, t) ==
@@ -172,12 +173,12 @@ Restart(v) ==
          most == CHOOSE t \in {dur[n].pT : n \in Nodes \ {v}} : \A n \in Nodes \ {v} : dur[n].pT <= t
          nb == old.boot + 1
          rec == IF M("PROMISE_DURABLE") THEN [old EXCEPT !.boot = nb, !.pT = old.aT, !.pTo = old.aL, !.pB = 0]
-                ELSE IF M("recordLost") \/ O("returns")
+                ELSE IF M("recordLost") \/ O("returns") \/ O("noDisk")
                      THEN [old EXCEPT !.boot = nb, !.pT = IF asks THEN most ELSE 0, !.pTo = None, !.pB = 0, !.aL = None, !.aT = 0]
                 ELSE [old EXCEPT !.boot = nb]
-         free == ~Leased \/ (old.pT = 0 /\ ~asks) \/ M("QUARANTINE") \/ (O("returns") /\ ~asks)   \* no promise yet: exempt
+         free == ~Leased \/ (old.pT = 0 /\ ~asks /\ ~O("noDisk")) \/ M("QUARANTINE") \/ (O("returns") /\ ~asks)   \* no promise yet: exempt
      IN Set([dur EXCEPT ![v] = rec],
-            [vol EXCEPT ![v] = [bl |-> IF free \/ asks THEN None ELSE IF M("quarPromisedTo") THEN old.pTo ELSE old.aL,
+            [vol EXCEPT ![v] = [bl |-> IF free \/ asks \/ O("noDisk") THEN None ELSE IF M("quarPromisedTo") THEN old.pTo ELSE old.aL,
                                 bt |-> 0, br |-> IF free THEN 0 ELSE D,
                                 lt |-> 0, over |-> FALSE, out |-> FALSE, hold |-> 0, lease |-> 0, ah |-> FALSE]],
             [snt EXCEPT ![v][nb] = IF ~M("OWN_PROMISE_FIRST") \/ v \notin Cands THEN {}

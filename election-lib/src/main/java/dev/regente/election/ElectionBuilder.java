@@ -291,6 +291,9 @@ public final class ElectionBuilder {
      *
      * <p>After a restart the node votes only once all other voters have recognised it; until then it follows. If a majority restarts
      * at once, a token may be given out twice. Make all nodes of a cluster volatile, or none.
+     *
+     * <p>At {@link Safety#LEASED} such a voter supports no leader for one lease after each start, because it may have granted a lease
+     * before. So the first leader is elected one lease later, unless there is only one voter.
      */
     public ElectionBuilder volatileData() {
         volatileData = true;

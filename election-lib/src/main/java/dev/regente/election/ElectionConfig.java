@@ -411,7 +411,7 @@ public record ElectionConfig(
                 // the candidates of a register have a key too
                 insecure || leaseStore != null || (electionsOnly && security instanceof Security.SharedKey),
                 credentials(),
-                MeshConfig.Times.DEFAULT);
+                MeshConfig.Times.forRoundTrip(timeout.toNanos()));
     }
 
     Optional<CredentialSource> credentials() {

@@ -270,6 +270,12 @@ final class ElectionRun implements KernelSetup.Listener {
     }
 
     @Override
+    public Optional<String> slowness() {
+        boolean votes = voter != null && members.roster().votes(config.self());
+        return votes ? loop().slowness(config.settings(), members.roster()) : Optional.empty();
+    }
+
+    @Override
     public String asked(String question, Question.Asker asker) {
         return memberService == null ? "" : memberService.answer(question, asker);
     }
@@ -307,6 +313,7 @@ final class ElectionRun implements KernelSetup.Listener {
         }
         answer = with(
                 answer, "clocks", loop().compareClocks(config.clockTolerance()).problem());
+        answer = with(answer, "tooSlow", slowness());
         answer = with(answer, "onElectedFailed", Optional.ofNullable(callbacks.electedFailure()));
         for (Map.Entry<NodeId, String> link : links.entrySet()) {
             answer = answer.with(link.getKey().toString(), link.getValue());

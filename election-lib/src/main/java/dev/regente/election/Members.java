@@ -85,7 +85,7 @@ public final class Members {
                 List.of(),
                 config.insecure() || credentials.isPresent(),
                 credentials,
-                MeshConfig.Times.DEFAULT);
+                MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
     }
 
     /** The credentials of a node, for somebody who asks in its place. */

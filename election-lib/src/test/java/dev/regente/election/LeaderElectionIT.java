@@ -71,7 +71,7 @@ class LeaderElectionIT {
                         .peers(peers)
                         .volatileData()
                         .timeout(Duration.ofSeconds(10))
-                        .lease(Duration.ofSeconds(10))
+                        .safety(Safety.TOKENS)
                         .advertise("https://n" + id, Map.of("zone", "z" + id))
                         .build()
                         .start());

@@ -73,7 +73,7 @@ public final class BullyNominator implements Nominator {
     public void begin() {
         if (phase == Phase.IDLE && confirmation.whyIneligible() == null) {
             phase = Phase.CHECKING;
-            node.startTimer(PRECHECK, node.settings().timeoutNanos() / 2);
+            node.startTimer(PRECHECK, node.deadlines().answerNanos());
             preCheck.begin();
             askHigherNodes();
         }
@@ -100,7 +100,7 @@ public final class BullyNominator implements Nominator {
             return;
         }
         unanswered.addAll(higher);
-        node.startTimer(ANSWER, node.settings().timeoutNanos() / 2);
+        node.startTimer(ANSWER, node.deadlines().answerNanos());
         higher.forEach(each -> node.send(each, new Election(preCheck.number())));
     }
 
@@ -180,7 +180,10 @@ public final class BullyNominator implements Nominator {
         enterPhase(Phase.WAITING);
         awaited = higher;
         long longest = node.settings().timeoutNanos() * 4 + node.settings().barrierNanos();
-        node.startTimer(COORDINATOR, Math.max(1, Math.min(withinNanos, longest)));
+        // the higher node may need the vote of this one, which may have started later
+        long ownWait = confirmation.waitAfterStartNanos();
+        long shortest = ownWait == 0 ? 1 : ownWait + node.deadlines().nomineeNanos();
+        node.startTimer(COORDINATOR, Math.max(shortest, Math.min(withinNanos, longest)));
     }
 
     private void handleCannot(NodeId higher) {
@@ -211,7 +214,7 @@ public final class BullyNominator implements Nominator {
 
     private void answerAlive() {
         long withinNanos = confirmation.ownPreCheckAnswer().barredNanos()
-                + 2 * node.settings().timeoutNanos();
+                + node.deadlines().nomineeNanos();
         waitingNodes.forEach((each, asker) -> node.send(each, new Alive(asker.boot(), asker.round(), withinNanos)));
         waitingNodes.clear();
     }

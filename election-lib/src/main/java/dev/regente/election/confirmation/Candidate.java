@@ -94,7 +94,7 @@ final class Candidate {
         long seen = node.enforces(Rule.ABOVE_ALL_SEEN) ? highestTerm : 0;
         term = Math.max(Math.max(seen, leadTerm), voter.promisedTerm()) + 1;
         voter.promiseSelf(term);
-        node.startTimer(DEADLINE, node.settings().timeoutNanos());
+        node.startTimer(DEADLINE, node.deadlines().campaignNanos());
         if (!node.enforces(Rule.OWN_PROMISE_FIRST)) {
             grantedBy.add(node.self());
             requestVotes();
@@ -107,6 +107,7 @@ final class Candidate {
 
     /** This node's own promise of the term is durable. Only now may other nodes learn of the term. */
     void ownPromiseDurable(long promised) {
+        node.deadlines().voted(promised);
         if (term > 0 && term == promised && !votesRequested) {
             grantedBy.add(node.self());
             requestVotes();
@@ -148,6 +149,7 @@ final class Candidate {
     }
 
     void addGrant(NodeId from, long grantedTerm) {
+        node.deadlines().voted(grantedTerm);
         if (term > 0 && grantedTerm == term) {
             grantedBy.add(from);
             barredUntilNanos.remove(from);
@@ -171,6 +173,7 @@ final class Candidate {
 
     /** Counts a refusal. Returns whether the other voters can no longer form a majority. */
     boolean handleRefusal(NodeId from, VoteRefused refusal) {
+        node.deadlines().voted(refusal.term());
         if (term == 0 || refusal.term() != term || grantedBy.contains(from)) {
             return false;
         }
@@ -178,9 +181,11 @@ final class Candidate {
             // the answer took a while to arrive, so waiting for the whole time from now on is never too short
             barredUntilNanos.put(from, node.now() + refusal.barredNanos());
             // wait for barriers, but not for ever: a healthy leader renews them, and only a new pre-check shows that
-            long timeout = node.settings().timeoutNanos();
-            long longest = startedNanos + node.settings().barrierNanos() + 2 * timeout - node.now();
-            node.startTimer(DEADLINE, Math.max(1, Math.min(refusal.barredNanos() + timeout, longest)));
+            long wanted = refusal.barredNanos() + node.deadlines().campaignNanos();
+            long latest = startedNanos
+                    + node.settings().barrierNanos()
+                    + node.deadlines().nomineeNanos();
+            node.startTimer(DEADLINE, Math.max(1, Math.min(wanted, latest - node.now())));
             scheduleRetry();
             return false;
         }

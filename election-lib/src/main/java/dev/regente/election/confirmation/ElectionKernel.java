@@ -191,6 +191,10 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
         String mute = admission.whyMute();
+        long waitNanos = voter.waitAfterStartNanos(nowNanos);
+        if (mute == null && waitNanos > 0) {
+            mute = "it has no disk, so it waits one lease after its start: " + LocalNode.millis(waitNanos) + " ms more";
+        }
         if (mute != null) {
             NodeId known = follower.knownLeader();
             return known == null
@@ -343,7 +347,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case Leader.AT_RISK -> roles.leader.warnOfLeadEnd();
             case Leader.LEAD_END -> roles.leadExpired();
             case Candidate.VOTE_AGAIN -> roles.continueCampaign();
-            case Candidate.DEADLINE -> roles.campaignFailed("deadline");
+            case Candidate.DEADLINE -> roles.campaignTimedOut();
             case PrincipalReturn.HOLD_DOWN -> roles.principalReturn.holdDownEnded(eligibility.whyIneligible());
             case PrincipalReturn.PROBE -> roles.principalReturn.probeEnded();
             default -> roles.nominator.timerFired(timer);

@@ -188,6 +188,9 @@ final class PeerMessages {
             if (roles.principalReturn.handleProbeAnswer(from, answer)) {
                 return;
             }
+            if (answer.toBoot() == node.boot()) {
+                node.deadlines().answered(from, answer);
+            }
         }
         if (!roles.nominator.received(from, boot, body)) {
             node.explain("ignored-message", "type", body.type(), "from", from);
@@ -226,7 +229,7 @@ final class PeerMessages {
 
     private void handleHeartbeat(NodeId from, int boot, Heartbeat beat) {
         roles.observeTerm(beat.term());
-        if (node.votes() && admission.whyMute() == null) {
+        if (node.votes() && admission.whyMute() == null && voter.waitAfterStartNanos(node.now()) == 0) {
             if (!voter.handleHeartbeat(from, boot, beat, roles.whyIneligible() == null)) {
                 return;
             }

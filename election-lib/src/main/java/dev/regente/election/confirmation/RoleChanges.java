@@ -97,9 +97,10 @@ final class RoleChanges implements Nominator.Confirmation {
         node.startTimer(STABLE, 2 * node.settings().timeoutNanos());
     }
 
-    /** Resets the back-off, because the lead has lasted. */
+    /** Resets the back-off and the deadlines, because the lead has lasted. */
     void resetBackOff() {
         failures = 0;
+        node.deadlines().reset();
     }
 
     // ------------------------------------------------------------------ without a leader
@@ -192,11 +193,14 @@ final class RoleChanges implements Nominator.Confirmation {
     /** R11: tries again after a random time whose bound doubles with each failure. */
     @Override
     public void backOff(String reason) {
-        long shortest = node.settings().timeoutNanos() / 4;
-        long bound = shortest << Math.min(failures, MAX_DOUBLINGS);
+        long longest = longestBackOffNanos();
         failures++;
-        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.millis(2 * bound));
-        node.host().startTimer(RETRY, shortest, 2 * bound);
+        node.explain("backs-off", "reason", reason, "mostMillis", LocalNode.millis(longest));
+        node.host().startTimer(RETRY, node.settings().timeoutNanos() / 4, longest);
+    }
+
+    private long longestBackOffNanos() {
+        return (node.settings().timeoutNanos() / 4) << (1 + Math.min(failures, MAX_DOUBLINGS));
     }
 
     /** Ends the candidacy of this node, because the application says that it may not lead. A leader goes on leading. */
@@ -246,14 +250,36 @@ final class RoleChanges implements Nominator.Confirmation {
             voter.refuse(from, boot, vote, 0);
             return;
         }
+        long before = voter.promisedTerm();
         voter.handleVote(from, boot, vote);
         long promised = voter.promisedTerm();
+        boolean losesTie = vote.term() == candidate.term() && node.roster().outranks(from, node.self());
+        boolean isRival = candidate.term() > 0 || leader.isSendingHeartbeats();
+        if ((promised > before || losesTie) && isRival) {
+            node.deadlines().overtaken(vote.term());
+        }
+        if ((promised > before || losesTie) && node.deadlines().isSlow() && (isRival || follower.isSuspected())) {
+            giveWayTo(from);
+            return;
+        }
         if (leader.isSendingHeartbeats() && promised > leader.leadTerm()) {
             handleVoterInHigherTerm(node.self());
         }
         if (candidate.term() > 0 && promised > candidate.term()) {
             campaignFailed("promised-to-" + from);
         }
+    }
+
+    /** R11: leaves another candidate the time to win, also at its next attempt. Slow campaigns would keep overtaking each other. */
+    private void giveWayTo(NodeId other) {
+        node.explain("gives-way", "to", other);
+        if (leader.isSendingHeartbeats()) {
+            endLead(Reason.SUPERSEDED);
+        }
+        endCandidacy();
+        node.stopTimer(Follower.LEADER_SILENT);
+        long shortest = longestBackOffNanos() + 2 * node.settings().timeoutNanos();
+        node.host().startTimer(RETRY, shortest, shortest + node.settings().timeoutNanos());
     }
 
     /** Counts the votes after a new promise, or after the identity of a voter became durable. */
@@ -268,6 +294,12 @@ final class RoleChanges implements Nominator.Confirmation {
             }
             won(term);
         }
+    }
+
+    /** Ends a campaign, or the wait for acknowledgements after it, at its deadline. */
+    void campaignTimedOut() {
+        node.deadlines().missedTerm(candidate.term());
+        campaignFailed("deadline");
     }
 
     void campaignFailed(String reason) {
@@ -478,6 +510,11 @@ final class RoleChanges implements Nominator.Confirmation {
     @Override
     public boolean isCampaigning() {
         return candidate.isCampaigning() || leader.isAwaitingAcks();
+    }
+
+    @Override
+    public long waitAfterStartNanos() {
+        return voter.waitAfterStartNanos(node.now());
     }
 
     @Override

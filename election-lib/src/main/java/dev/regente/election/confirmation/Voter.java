@@ -75,12 +75,18 @@ final class Voter {
         outbox.clear();
     }
 
-    /** R5: starts as if a barrier ran, because an earlier process may have given one, unless it never promised anything. */
+    /**
+     * R5: starts as if a barrier ran, because an earlier process may have given one, unless it never promised anything. A voter
+     * without a disk cannot know that. If it is the only voter, its barriers protected no other node.
+     */
     void start(TermRecord restored) {
-        boolean promisedBefore = restored.promisedTerm() > 0;
+        boolean mayHavePromised = restored.promisedTerm() > 0
+                || (node.settings().keepsNothing()
+                        && node.votes()
+                        && !node.otherVoters().isEmpty());
         record = restored.afterBoot(node.settings().barrierNanos());
         ackedTerm = record.ackedTerm();
-        quarantine(promisedBefore ? record.leaseNanos() : 0, record.ackedLeader());
+        quarantine(mayHavePromised ? record.leaseNanos() : 0, record.ackedLeader());
         outbox.write(record, Next.step(Kind.STARTED, 0, 0));
     }
 
@@ -91,6 +97,12 @@ final class Voter {
         if (nanos > 0 && node.enforces(Rule.QUARANTINE)) {
             startBarrier(lastLeader, 0, nanos);
         }
+    }
+
+    /** How much longer a voter without a disk supports nobody after its start; 0 afterwards, and for other voters. */
+    long waitAfterStartNanos(long nowNanos) {
+        boolean barsAll = node.settings().keepsNothing() && hasBarrier && barrierLeader == null;
+        return barsAll ? Math.max(0, barrierUntilNanos - nowNanos) : 0;
     }
 
     private void startBarrier(NodeId leader, long term, long nanos) {

@@ -40,7 +40,7 @@ public record ElectionSettings(
         public static final Times USUAL = new Times(100 * MILLI, 500 * MILLI, 500 * MILLI, 10_000, MILLI);
 
         /** The leader's own lease by rule R4: D (1 - rho) / (1 + rho) - margin; D is the voters' lease, rho the drift. */
-        long ownLeaseNanos() {
+        public long ownLeaseNanos() {
             return leaseNanos / (1_000_000 + driftPpm) * (1_000_000 - driftPpm) - marginNanos;
         }
     }

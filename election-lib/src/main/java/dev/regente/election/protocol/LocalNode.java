@@ -28,6 +28,7 @@ public final class LocalNode {
     private Configuration.Id stored = Configuration.Id.FIRST;
 
     private final Set<NodeId> connectedPeers = new TreeSet<>();
+    private final Deadlines deadlines;
 
     private Host<ElectionMessage> host;
     private Roster roster;
@@ -43,6 +44,7 @@ public final class LocalNode {
         this.removed.addAll(removed);
         this.roster = settings.roster();
         this.quorum = roster.quorum();
+        this.deadlines = new Deadlines(settings.timeoutNanos());
         findOthers();
     }
 
@@ -56,6 +58,11 @@ public final class LocalNode {
     /** The settings of this node. */
     public ElectionSettings settings() {
         return settings;
+    }
+
+    /** How long the steps of an election may take. */
+    public Deadlines deadlines() {
+        return deadlines;
     }
 
     /** This node. */
@@ -237,6 +244,7 @@ public final class LocalNode {
         quorum = state.optional("quorum", quorum != settings.roster().quorum())
                 ? state.integer("quorum", quorum)
                 : settings.roster().quorum();
+        deadlines.fields(state);
     }
 
     /** A duration in milliseconds for explanations, 0 if it is negative. */

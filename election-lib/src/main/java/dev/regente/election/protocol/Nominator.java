@@ -68,6 +68,11 @@ public interface Nominator {
             return why == null && !isCampaigning() && !maySeekLeader() ? "leader-alive" : why;
         }
 
+        /** How much longer this voter supports nobody, because it has started without a disk (rule R5). */
+        default long waitAfterStartNanos() {
+            return 0;
+        }
+
         /** This node's answer to its own pre-check. */
         ElectionMessage.PreCheckAnswer ownPreCheckAnswer();
 

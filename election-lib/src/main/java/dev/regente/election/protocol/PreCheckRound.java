@@ -75,6 +75,7 @@ public final class PreCheckRound {
 
     /** Ends a round that took too long: follows the leader that other nodes named, if any, and backs off. */
     public void giveUp() {
+        node.deadlines().missedRound(round);
         if (namedLeader != null) {
             confirmation.followByHearsay(namedLeader, namedTerm);
         }

@@ -69,7 +69,7 @@ public final class RandomNominator implements Nominator {
     public boolean timerFired(String timer) {
         if (timer.equals(SLOT)) {
             enterPhase(Phase.CHECKING);
-            node.startTimer(PRECHECK, node.settings().timeoutNanos() / 2);
+            node.startTimer(PRECHECK, node.deadlines().answerNanos());
             preCheck.begin();
             campaignIfAgreed();
         } else if (timer.equals(PRECHECK)) {

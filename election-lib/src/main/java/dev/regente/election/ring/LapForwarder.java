@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 
 /**
  * Forwards laps to the next node of the ring that acknowledges them. Skips nodes without a connection, nodes that are silent
- * for half a timeout, and nodes that the lap has passed already.
+ * until the deadline of an answer, and nodes that the lap has passed already.
  */
 final class LapForwarder {
     private static final String HOP = "HOP-";
@@ -47,7 +47,7 @@ final class LapForwarder {
 
     /** How long to wait for an acknowledgement. */
     long hopNanos() {
-        return Math.max(1, node.settings().timeoutNanos() / 2);
+        return Math.max(1, node.deadlines().answerNanos());
     }
 
     void forward(Lap lap) {
@@ -129,6 +129,10 @@ final class LapForwarder {
         // sent again under the same number: any acknowledgement shows that the lap has arrived
         Lap lap = sent.lap().older(waitedNanos);
         NodeId to = sent.to();
+        if (waitedNanos > 0 && !to.equals(lap.id().initiator())) {
+            // the initiator gets the lap again, so its acknowledgement may be that of the second message
+            node.deadlines().missedHop(to, hop);
+        }
         LapId id = lap.id();
         node.explain("skips", "node", to, "of", id.initiator(), "seq", id.seq());
         if (to.equals(id.initiator())

@@ -152,7 +152,7 @@ public final class RingNominator implements Nominator {
     private void nominate(NodeId best) {
         long highest = lapResult.highestPromise();
         confirmation.observeTerm(highest);
-        long within = limited(lapResult.longestBarrier() + 2 * timeoutNanos());
+        long within = limited(lapResult.longestBarrier() + node.deadlines().nomineeNanos());
         boolean own = best.equals(node.self());
         if (own) {
             enterPhase(Phase.STANDING);
@@ -215,6 +215,7 @@ public final class RingNominator implements Nominator {
             handleLap(lap);
         } else if (body instanceof HopAck ack) {
             if (ack.toBoot() == node.boot()) {
+                node.deadlines().acknowledged(from, ack.hop());
                 forwarder.acknowledged(ack.hop());
             }
         } else if (body instanceof PreCheckAnswer answer) {

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LastingThread;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
 import java.util.ArrayList;
@@ -35,6 +36,11 @@ final class DiskThread {
     private final List<Write> batch = new ArrayList<>();
     private volatile boolean abandoned;
 
+    /** Whether a write runs, when it began or the last one ended, and how long the last one took. */
+    private record Timing(boolean isWriting, long sinceNanos, long lastNanos) {}
+
+    private volatile Timing timing = new Timing(false, 0, 0);
+
     DiskThread(String name, EventLoop loop) {
         this.loop = loop;
         this.thread = new LastingThread(name, this::writeNext, this::failed);
@@ -58,6 +64,16 @@ final class DiskThread {
     /** Runs a task on the loop after all earlier writes. */
     void afterWrites(Runnable work) {
         queue.add(new Write(null, null, failure -> work.run()));
+    }
+
+    /** How long the last write took, or the present one has taken if that is longer; 0 if none ran in the last {@code withinNanos}. */
+    long recentWriteNanos(long withinNanos) {
+        Timing seen = timing;
+        long elapsed = NanoClock.nanos() - seen.sinceNanos();
+        if (seen.isWriting()) {
+            return Math.max(elapsed, seen.lastNanos());
+        }
+        return elapsed < withinNanos ? seen.lastNanos() : 0;
     }
 
     /** Ends the thread after all queued writes. */
@@ -107,7 +123,14 @@ final class DiskThread {
                         .add(write);
             }
         }
-        byFile.forEach((file, writes) -> reportResult(writes, append(file, writes)));
+        byFile.forEach((file, writes) -> {
+            long start = NanoClock.nanos();
+            timing = new Timing(true, start, timing.lastNanos());
+            String failure = append(file, writes);
+            long end = NanoClock.nanos();
+            timing = new Timing(false, end, end - start);
+            reportResult(writes, failure);
+        });
         if (!withoutStore.isEmpty()) {
             reportResult(withoutStore, null);
         }

@@ -9,6 +9,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.storage.Store;
 import dev.regente.election.tcp.Question;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A kernel with its stores and listeners, ready to run on a node.
@@ -41,6 +42,11 @@ public record KernelSetup<M>(
         /** Describes the state of an election that has no leader, for the log. */
         default String describe() {
             return "";
+        }
+
+        /** Says which links or disk are too slow for the settings of this election; empty if none is. */
+        default Optional<String> slowness() {
+            return Optional.empty();
         }
 
         /** A peer has connected and sent its profile. Called before the kernel gets {@code LinkUp}. */

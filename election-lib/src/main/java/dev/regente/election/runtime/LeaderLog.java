@@ -48,6 +48,9 @@ final class LeaderLog {
             return databaseProblem();
         }
 
+        /** Says which links or disk are too slow for the settings; empty if none is. */
+        Optional<String> slowness();
+
         /** Describes the state of an election that has no leader. */
         String state(String election);
     }
@@ -75,6 +78,9 @@ final class LeaderLog {
     private final Reminder voteReminder = new Reminder(WARN_AFTER, DAY);
     private final Map<NodeId, Reminder> peerReminders = new TreeMap<>();
     private final Map<NodeId, ClockRate> clockRates = new TreeMap<>();
+    /** Waits for a second measurement, because one slow answer or write may have been a pause. */
+    private final Reminder slownessReminder = new Reminder(12 * SECOND, 60 * MINUTE);
+
     private final Reminder clockReminder = new Reminder(0, 60 * MINUTE);
     private final Reminder wallClockReminder = new Reminder(0, 60 * MINUTE);
     private final Reminder databaseReminder = new Reminder(SECOND, MINUTE);
@@ -240,11 +246,16 @@ final class LeaderLog {
                 .filter(each -> now - each.getValue() >= WARN_AFTER)
                 .map(Map.Entry::getKey)
                 .toList();
+        Optional<String> slowness = view.slowness();
         if (leaderReminder.isDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
             warn.accept("has known no leader" + inElections(leaderless) + " for " + formatDuration(now - since) + ": "
+                    + slowness.map(text -> text + "; ").orElse("")
                     + describeVotes(links, whyMute, leaderless.get(0)));
+        }
+        if (slownessReminder.isDue(slowness.isPresent(), now)) {
+            warn.accept("may fail to become or stay the leader: " + slowness.get());
         }
         Optional<String> clockProblem = view.clockProblem();
         if (clockProblem.isEmpty() && wallClockReminder.hasWarned()) {

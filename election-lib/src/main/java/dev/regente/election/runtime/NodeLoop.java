@@ -10,6 +10,7 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Timers;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
@@ -305,6 +306,11 @@ public final class NodeLoop {
      */
     public ClockComparison compareClocks(Duration tolerance) {
         return node.watch.compareClocks(tolerance);
+    }
+
+    /** Says which measured times are too long for these settings, and which of them to raise; empty if none is. On the loop. */
+    public Optional<String> slowness(ElectionSettings settings, Roster roster) {
+        return node.watch.slowness(settings, roster);
     }
 
     /** Cuts the connections of this node, like a pulled cable, or restores them. For tests and demonstrations. */

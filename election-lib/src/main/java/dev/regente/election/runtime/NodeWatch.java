@@ -11,6 +11,7 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.MeshConfig;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,8 @@ final class NodeWatch implements LeaderLog.View {
     private static final Log LEADER = Log.of("dev.regente.election.leader");
     /** Leader changes are logged this much later: writing a line can take as long as an election, which is over by then. */
     private static final long LOG_AFTER_NANOS = 50_000_000L;
+    /** For how many timeouts a write counts as recent: longer than any pause between two campaigns. */
+    private static final int RECENT_WRITE_TIMEOUTS = 20;
 
     private final RunningNode node;
     private final String logName;
@@ -170,6 +173,21 @@ final class NodeWatch implements LeaderLog.View {
     @Override
     public Optional<String> whyNotRenewed() {
         return Optional.ofNullable(node.register).map(StoreThread::whyNotRenewed);
+    }
+
+    @Override
+    public Optional<String> slowness() {
+        // all elections of a node have the same times and voters
+        return node.hosts().stream()
+                .filter(host -> host.setup().election() != null)
+                .findFirst()
+                .flatMap(host -> host.setup().listener().slowness());
+    }
+
+    /** Compares the round trips and disk writes of this node with the settings of an election by majority. */
+    Optional<String> slowness(ElectionSettings settings, Roster roster) {
+        long writeNanos = node.disk.recentWriteNanos(RECENT_WRITE_TIMEOUTS * settings.timeoutNanos());
+        return Slowness.describe(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
     }
 
     @Override

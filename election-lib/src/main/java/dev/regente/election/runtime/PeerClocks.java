@@ -3,6 +3,7 @@ package dev.regente.election.runtime;
 import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.wire.ByteReader;
 import dev.regente.election.wire.ByteWriter;
@@ -43,6 +44,8 @@ final class PeerClocks implements Mesh.Receiver {
     private final BiConsumer<NodeId, byte[]> send;
     /** The connected peers, with the time of the last question to each. */
     private final Map<NodeId, Long> asked = new TreeMap<>();
+    /** How long the last answer of each connected peer took. */
+    private final Map<NodeId, Long> roundTripNanos = new TreeMap<>();
     /** Replaced at each change, because other threads read it. */
     private volatile Map<NodeId, Reading> readings = Map.of();
 
@@ -77,6 +80,18 @@ final class PeerClocks implements Mesh.Receiver {
 
     void linkDown(NodeId peer) {
         asked.remove(peer);
+        roundTripNanos.remove(peer);
+    }
+
+    /** The time in which a majority of the voters answered last, counting this node; 0 if too few are connected. */
+    long majorityRoundTripNanos(Roster roster) {
+        return roster.voters().stream()
+                .filter(voter -> voter.equals(self) || roundTripNanos.containsKey(voter))
+                .mapToLong(voter -> roundTripNanos.getOrDefault(voter, 0L))
+                .sorted()
+                .skip(roster.quorum() - 1L)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Asks again from time to time. Called about once a second. */
@@ -127,6 +142,7 @@ final class PeerClocks implements Mesh.Receiver {
     /** The peer has read its clock between the question and now. */
     private void answered(NodeId peer, long wall, long sent) {
         long now = nanos.getAsLong();
+        roundTripNanos.put(peer, now - sent);
         long half = (now - sent) / 2;
         Reading reading = new Reading(wall, now - half, 1 + half / MILLI);
         Reading last = readings.get(peer);

@@ -443,7 +443,12 @@ final class Link implements EventLoop.Selected {
     }
 
     private void timedOut() {
-        mesh.closeLink(this, state == State.UP ? "no answer" : state == State.LEAVING ? "closed" : "no answer in time");
+        String late = state == State.CONNECTING
+                ? "no answer in time"
+                : "no answer in time: the handshake took more than "
+                        + mesh.config.times().greetingNanos() / 1_000_000
+                        + " ms; raise the timeout if the link is that slow";
+        mesh.closeLink(this, state == State.UP ? "no answer" : state == State.LEAVING ? "closed" : late);
     }
 
     /** Closes the connection at once. */

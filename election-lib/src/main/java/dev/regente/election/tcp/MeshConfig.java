@@ -52,6 +52,14 @@ public record MeshConfig(
     public record Times(long greetingNanos, long answerNanos, long tickNanos) {
         /** The default limits: 2 s for the greeting, 1 s for an answer, 1 s between checks. */
         public static final Times DEFAULT = new Times(2_000_000_000, 1_000_000_000, 1_000_000_000);
+
+        /** The default limits, or longer ones if a round trip may take this long. A new connection needs three round trips. */
+        public static Times forRoundTrip(long nanos) {
+            return new Times(
+                    Math.max(DEFAULT.greetingNanos, 4 * nanos),
+                    Math.max(DEFAULT.answerNanos, nanos),
+                    DEFAULT.tickNanos);
+        }
     }
 
     /** Copies the collections. */

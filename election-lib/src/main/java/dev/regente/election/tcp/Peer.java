@@ -33,7 +33,7 @@ final class Peer {
     boolean resolving;
 
     /** For how many ticks there has been no connection, up to a limit. */
-    int missingTicks;
+    long missingTicks;
 
     /** Counts attempts, so that the addresses of a name are tried in turn. */
     int attempts;

@@ -91,9 +91,13 @@ final class PeerList {
 
     /** Calls the missing peers that should call this node. Called with each tick. */
     void callMissing() {
+        // a caller that has not greeted yet may be the missing peer, on a slow link
+        MeshConfig.Times times = mesh.config.times();
+        long mostTicks = Math.max(TICKS_BEFORE_CALL, times.greetingNanos() / times.tickNanos());
+        long dueTicks = mesh.links().stream().anyMatch(Link::isHalfOpen) ? mostTicks : TICKS_BEFORE_CALL;
         for (Peer peer : List.copyOf(byId.values())) {
-            peer.missingTicks = peer.link == null ? Math.min(peer.missingTicks + 1, TICKS_BEFORE_CALL) : 0;
-            if (callsAll && peer.redial == null && peer.missingTicks == TICKS_BEFORE_CALL) {
+            peer.missingTicks = peer.link == null ? Math.min(peer.missingTicks + 1, mostTicks) : 0;
+            if (callsAll && peer.redial == null && peer.missingTicks >= dueTicks) {
                 peer.keepsProblem = !isChanging;
                 mesh.dialler().dial(peer);
             }

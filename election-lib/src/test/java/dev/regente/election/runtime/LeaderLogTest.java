@@ -27,6 +27,7 @@ class LeaderLogTest {
     private String whyMute;
     private Optional<String> clockProblem = Optional.empty();
     private Optional<String> databaseProblem = Optional.empty();
+    private Optional<String> slowness = Optional.empty();
     /** Far from 0, as a monotonic clock may be, and about to overflow. */
     private long now = Long.MAX_VALUE - 100 * SECOND;
 
@@ -53,6 +54,11 @@ class LeaderLogTest {
                 @Override
                 public Optional<String> databaseProblem() {
                     return databaseProblem;
+                }
+
+                @Override
+                public Optional<String> slowness() {
+                    return slowness;
                 }
 
                 @Override
@@ -104,6 +110,26 @@ class LeaderLogTest {
         publish("", new LeaderChanged(N3, 6, false, "heard"));
         advanceSeconds(3);
         assertLogged("INFO leads no more, because of quorum-lost, token 5", "INFO follows n3, term 6");
+    }
+
+    @Test
+    void slownessIsNamedWithoutLeaderAndWhenItLasts() {
+        log.opened("", now);
+        slowness = Optional.of("too slow");
+        advanceSeconds(10);
+        assertLogged("WARN has known no leader for 10 s: too slow; 2 of 3 votes are needed, and 3 are here; campaigns");
+        publish("", new LeaderChanged(N3, 4, false, "heard"));
+        advanceSeconds(600);
+        assertLogged("INFO follows n3, term 4", "WARN may fail to become or stay the leader: too slow");
+    }
+
+    @Test
+    void oneSlowMeasurementIsNotLogged() {
+        slowness = Optional.of("too slow");
+        advanceSeconds(11);
+        slowness = Optional.empty();
+        advanceSeconds(60);
+        assertLogged();
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.wire.ByteWriter;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -84,6 +85,21 @@ class PeerClocksTest {
     private void disconnect(NodeId a, NodeId b) {
         nodes.get(a).clocks.linkDown(b);
         nodes.get(b).clocks.linkDown(a);
+    }
+
+    @Test
+    void roundTripIsThatOfTheQuickestMajority() {
+        PeerClocks clocks = nodes.get(N1).clocks;
+        for (NodeId peer : List.of(N2, N3)) {
+            clocks.linkUp(peer);
+            millis += 100L * peer.number();
+            deliver();
+        }
+        assertThat(clocks.majorityRoundTripNanos(Roster.of(3))).isEqualTo(200_000_000);
+        disconnect(N1, N2);
+        assertThat(clocks.majorityRoundTripNanos(Roster.of(3))).isEqualTo(300_000_000);
+        disconnect(N1, N3);
+        assertThat(clocks.majorityRoundTripNanos(Roster.of(3))).isZero();
     }
 
     /** Its wall clock runs on. */

@@ -36,7 +36,7 @@ import java.util.function.Function;
  *
  * <pre>
  *   cluster tokens nodes=3 [algorithm=ring] [after-stable=3s | preemption=manual] [lease=1s] [witness=2] [observer=4]
- *                        [without=RULE,RULE]   a cluster whose nodes are down; its kernels ignore the named rules
+ *                        [disks=none] [without=RULE,RULE]   a cluster whose nodes are down; its kernels ignore the named rules
  *   start 1 2 3          starts these nodes, connects them, and lets everything settle
  *   deliver 1->2         delivers the oldest message of this link
  *   drop 1->2            loses that message
@@ -78,6 +78,9 @@ final class TraceCluster {
     /** The first holder of each token, with its boot. */
     private final Map<Long, String> holders = new TreeMap<>();
 
+    private boolean keepsNothing;
+    private long lastVolatileIdentity;
+
     private long largestActive;
     private String leadersNow = "";
 
@@ -107,8 +110,9 @@ final class TraceCluster {
             timers.clear();
             ticket = 0;
             synced = 0;
-            Restored restored = disk == null ? Restored.NOTHING : new Restored(Map.of("term", List.of(disk)));
-            on(new Event.Started<>(restored, 1_000 + id.number()));
+            Restored restored =
+                    disk == null || keepsNothing ? Restored.NOTHING : new Restored(Map.of("term", List.of(disk)));
+            on(new Event.Started<>(restored, keepsNothing ? --lastVolatileIdentity : 1_000 + id.number()));
         }
 
         void on(Event<ElectionMessage> event) {
@@ -208,7 +212,7 @@ final class TraceCluster {
                 settings.times(),
                 settings.preemption(),
                 settings.drains(),
-                settings.keepsNothing());
+                keepsNothing);
     }
 
     /** Runs one command and returns its output, or {@code ok} if there is none. */
@@ -261,6 +265,10 @@ final class TraceCluster {
                 NodeId id = NodeId.of(Integer.parseInt(option[1]));
                 Roster.Role role = Roster.Role.valueOf(option[0].toUpperCase(java.util.Locale.ROOT));
                 roster = roster.with(new Roster.Member(id, role, 0));
+                continue;
+            }
+            if (words[i].equals("disks=none")) {
+                keepsNothing = true;
                 continue;
             }
             if (option[0].equals("preemption")) {

@@ -1,6 +1,7 @@
 package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.Deadlines;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
@@ -11,7 +12,8 @@ final class StateHashes {
     private static final int EVERY = 1024;
     private static final int MAX_AT_ONCE = 128;
     /** By the name of a kernel's state, its field for late answers. */
-    private static final Map<String, String> LATER_FIELDS = Map.of("register", "lateAnswers");
+    private static final Map<String, String> LATER_FIELDS =
+            Map.of("election", Deadlines.FIELD, "register", "lateAnswers");
 
     private final Engine engine;
     private final Deque<SimNode> marked = new ArrayDeque<>();

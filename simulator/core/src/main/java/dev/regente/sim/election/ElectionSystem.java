@@ -57,7 +57,7 @@ public final class ElectionSystem implements SystemUnderTest {
         return cluster.algorithm().equals(DATABASE);
     }
 
-    /** Returns the settings of a node. The drift bound is twice that of the scenario's clocks, at least 1 %. */
+    /** Returns the settings of a node. */
     public static ElectionSettings settings(Scenario scenario, NodeId node) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean hasRegister = hasRegister(cluster);
@@ -81,7 +81,7 @@ public final class ElectionSystem implements SystemUnderTest {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))
                     .withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), cluster.leaseNanos())
-                    .withDriftPpm(Math.max(10_000, scenario.clocks().driftPpb() / 500))
+                    .withDriftPpm(scenario.times().driftPpm())
                     .withPreemption(preemption);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());

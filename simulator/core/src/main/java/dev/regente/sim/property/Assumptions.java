@@ -36,9 +36,8 @@ public final class Assumptions implements Checker {
                         Assumption.ANSWERS_IN_TIME,
                         "the database may need more than a quarter of the lease for an answer");
             }
-        } else if (scenario.cluster().heartbeatNanos() + roundTrip
-                > scenario.cluster().timeoutNanos()) {
-            note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
+        } else {
+            checkMajorityTimes(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
             note(Assumption.FIFO, "messages may overtake each other");
@@ -62,6 +61,21 @@ public final class Assumptions implements Checker {
         if (scenario.cluster().starters().all()
                 || scenario.cluster().starters().ids().size() > 1) {
             note(Assumption.ONE_STARTER, "several nodes start an election");
+        }
+    }
+
+    /** The conditions of L1 for an election by majority. */
+    private void checkMajorityTimes(Scenario scenario, long answeredNanos) {
+        Scenario.Cluster cluster = scenario.cluster();
+        if (answeredNanos > cluster.timeoutNanos()) {
+            note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
+        }
+        long lease = cluster.safety().equals("leased") ? scenario.times().ownLeaseNanos() : Long.MAX_VALUE;
+        if (answeredNanos >= lease) {
+            note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the leader's lease");
+        }
+        if (scenario.storage().sync().p99Nanos() >= Math.min(cluster.timeoutNanos(), lease) / 2) {
+            note(Assumption.ANSWERS_IN_TIME, "a disk write may take longer than half the timeout or lease");
         }
     }
 

@@ -23,7 +23,7 @@ public enum Assumption {
     FIFO,
     /** Message delays are bounded and processes never pause, so that silence for the timeout means a crash. */
     SYNCHRONY,
-    /** A heartbeat and its answer take less than the timeout, except for one message in a hundred. */
+    /** Links and disks are as quick as the guarantee L1 requires, except for one message or write in a hundred. */
     ANSWERS_IN_TIME,
     /** No fault picks single messages, or clogs or slows a link. */
     NO_MESSAGE_FAULTS,

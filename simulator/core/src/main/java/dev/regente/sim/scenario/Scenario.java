@@ -1,6 +1,7 @@
 package dev.regente.sim.scenario;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionSettings.Times;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Graph;
@@ -478,6 +479,17 @@ public record Scenario(
     /** A copy with other values: pairs of a key and its value. */
     private Scenario copy(Object... keysAndValues) {
         return ScenarioFormat.SCENARIO.with(this, keysAndValues);
+    }
+
+    /** The times with which the library is configured. The drift bound is twice that of the clocks, at least 1 %. */
+    public Times times() {
+        long driftPpm = Math.max(Times.USUAL.driftPpm(), clocks.driftPpb() / 500);
+        return new Times(
+                cluster.heartbeatNanos(),
+                cluster.timeoutNanos(),
+                cluster.leaseNanos(),
+                driftPpm,
+                Times.USUAL.marginNanos());
     }
 
     /** The conditions for the engine. */

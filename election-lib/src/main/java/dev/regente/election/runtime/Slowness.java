@@ -1,0 +1,37 @@
+package dev.regente.election.runtime;
+
+import dev.regente.election.protocol.ElectionSettings;
+import java.util.Optional;
+
+/** Compares measured times with the settings of an election by majority, as the guarantee L1 does. */
+final class Slowness {
+    private static final long MILLI = 1_000_000;
+    private static final long STEP_MILLIS = 100;
+
+    private Slowness() {}
+
+    /**
+     * Says which times are too long, and which settings to raise; empty if the settings allow for them.
+     *
+     * @param roundTripNanos the time in which a majority answers this node
+     * @param writeNanos the duration of a recent disk write, which an acknowledgement may have to wait for
+     */
+    static Optional<String> describe(ElectionSettings settings, long roundTripNanos, long writeNanos) {
+        long needed = settings.heartbeatNanos() + roundTripNanos + writeNanos;
+        boolean exceedsTimeout = needed >= settings.timeoutNanos();
+        boolean exceedsLease = settings.leased() && needed >= settings.leadNanos();
+        if (!exceedsTimeout && !exceedsLease) {
+            return Optional.empty();
+        }
+        String timeout = "the timeout (" + settings.timeoutNanos() / MILLI + " ms)";
+        String lease = "the lease (" + settings.barrierNanos() / MILLI + " ms)";
+        String tooShort = !exceedsLease ? timeout : exceedsTimeout ? timeout + " and " + lease : lease;
+        // L1 allows a write half of the limit. The rest gets half as much again, for clock drift and for times that
+        // vary
+        long advisedMillis = ((needed * 3 + writeNanos) / 2 / MILLI / STEP_MILLIS + 1) * STEP_MILLIS;
+        return Optional.of("a round trip to a majority takes " + roundTripNanos / MILLI + " ms"
+                + (writeNanos < MILLI ? "" : " and a disk write " + writeNanos / MILLI + " ms")
+                + ", which is too slow with a heartbeat of " + settings.heartbeatNanos() / MILLI + " ms: raise "
+                + tooShort + " to " + advisedMillis + " ms or more on all nodes");
+    }
+}
