@@ -25,6 +25,7 @@ REGENTE = os.environ.get("REGENTE", str(HOME / "regente"))
 OTHERS = HOME / "benchmarks/other-libraries/target"
 TRIALS = 2
 KILLS = 3
+FAULTS = ["reset", "held", "lost", "slow", "kill"]
 LEADS = re.compile(rb'"event":"(elected|leads)"|this node leads')
 STOPS = re.compile(rb'"event":"revoked"|: ending ')
 JOINED = re.compile(rb'"event":"(started|joined)"|follows|this node leads')
@@ -232,8 +233,7 @@ async def failover(cluster: Cluster, leader: asyncio.subprocess.Process) -> str:
 async def main(directory: Path) -> None:
     await (await asyncio.create_subprocess_exec(REGENTE, "key", directory / "key", stdout=sys.stderr)).wait()
     starting = asyncio.Lock()
-    faults = ["reset", "held", "lost", "slow", "kill"]
-    cells = [(Cluster(row, directory, starting), fault) for row in ROWS for fault in faults]
+    cells = [(Cluster(row, directory, starting), fault) for row in ROWS for fault in FAULTS]
 
     async def measure(cluster: Cluster, fault: str, leader: asyncio.subprocess.Process) -> str:
         result = await (failover(cluster, leader) if fault == "kill" else survived(cluster, fault))
@@ -251,7 +251,7 @@ async def main(directory: Path) -> None:
             await asyncio.gather(*(process.wait() for process in cluster.processes))
     print("| | reset connections, s | held answers, s | lost requests | latency, s | failover, s | requests |")
     for i, row in enumerate(ROWS):
-        print("|", row.name, "|", " | ".join(results[i * len(faults) : (i + 1) * len(faults)]), "|")
+        print("|", row.name, "|", " | ".join(results[i * len(FAULTS) : (i + 1) * len(FAULTS)]), "|")
 
 
 if __name__ == "__main__":
