@@ -126,7 +126,7 @@ class TraceValidationIT {
         String quickRestarts = leased + "; until=3s; latency={ uniform: [1ms, 120ms] }; faults.0.lasting=5ms;"
                 + " faults.0.every={ exponential: 150ms }; faults.0.until=2s";
         // every answer comes after the candidate has asked again
-        String lateAnswers = leased + "; lease=2s; timeout=200ms; latency={ uniform: [110ms, 240ms] }";
+        String lateAnswers = leased + "; timeout=200ms; latency={ uniform: [105ms, 200ms] }";
         validate(
                 List.of(leased, deleted, quickRestarts, lateAnswers),
                 List.of(
