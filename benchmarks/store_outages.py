@@ -46,10 +46,10 @@ class Row:
 
 NODE = "node --events json"
 ROWS = [
-    Row("Kubernetes", "kubernetes", 15, NODE, (7, 9, 11, 12, 13), (3, 3.7, 4.5, 6)),
+    Row("Kubernetes", "kubernetes", 15, NODE, (9, 11, 12, 13), (3, 3.7, 4.5, 6)),
     Row("Kubernetes, `run`", "kubernetes", 15, "run", (7, 9, 10, 11), (3, 3.7, 4.5, 6)),
-    Row("fabric8", "kubernetes", 15, "", (7, 9, 11, 13, 20), (2, 3, 3.7, 4.5, 6)),
-    Row("Kubernetes, `tokens`, 90 s", "kubernetes", 90, NODE + " --safety tokens --lease 90s", (60, 70), (10, 22), 2),
+    Row("fabric8", "kubernetes", 15, "", (9, 11, 13, 20), (3, 3.7, 4.5, 6)),
+    Row("Kubernetes, `tokens`, 90 s", "kubernetes", 90, NODE + " --safety tokens --lease 90s", (70,), (22,), 2),
     Row("database", "database", 3, NODE, (0.5, 1, 1.5, 2), (0.2, 0.4, 0.5, 0.7)),
     Row("database, `run`", "database", 5, "run", (0.2, 0.5, 1, 1.5), (0.2, 0.4, 0.5, 0.7)),
 ]
@@ -127,6 +127,7 @@ class Cluster:
         self.readers: list[asyncio.Task[None]] = []
         self.leaders: asyncio.Queue[asyncio.subprocess.Process] = asyncio.Queue()
         self.lost = asyncio.Event()
+        self.reason = ""
 
     async def open(self, instances: int) -> asyncio.subprocess.Process:
         """Starts the relay and the instances, and returns the leader."""
@@ -176,6 +177,7 @@ class Cluster:
                 self.leaders.put_nowait(process)
             if STOPS.search(line):
                 self.lost.set()
+                self.reason = line.decode().strip()
 
     def close(self) -> None:
         for process in self.processes:
@@ -193,7 +195,7 @@ async def happens(event: asyncio.Event, seconds: float) -> bool:
 async def survived(cluster: Cluster, fault: str) -> str:
     """Returns the largest fault that the leader survived in all trials, and the next size."""
     row = cluster.row
-    sizes = {"slow": row.latencies, "lost": (1, 2, 3)}.get(fault, row.outages)
+    sizes = {"slow": row.latencies, "lost": (1, 2, 3) if row.lease < 90 else (2,)}.get(fault, row.outages)
     largest = 0.0
     for size in sizes:
         for _ in range(1 if fault == "slow" else TRIALS):
@@ -238,7 +240,7 @@ async def main(directory: Path) -> None:
     async def measure(cluster: Cluster, fault: str, leader: asyncio.subprocess.Process) -> str:
         result = await (failover(cluster, leader) if fault == "kill" else survived(cluster, fault))
         cluster.close()
-        print(f"{cluster.row.name}, {fault}: {result}", file=sys.stderr, flush=True)
+        print(f"{cluster.row.name}, {fault}: {result} {cluster.reason}", file=sys.stderr, flush=True)
         return result
 
     try:
