@@ -88,12 +88,12 @@ class ReleasedInterfaceTest {
     @Test
     void releasedLibrariesExist() throws IOException {
         String present = Files.readString(Checkout.ROOT.resolve("release/bom/pom.xml"));
-        List<String> released = Pattern.compile("<lead from=\"(.+)\"/>")
+        List<String> released = Pattern.compile("<lead from=\"([^\"]+)\"")
                 .matcher(Files.readString(Checkout.ROOT.resolve("release/earlier-versions.xml")))
                 .results()
                 .map(name -> "<artifactId>" + name.group(1) + "</artifactId>")
                 .toList();
-        assertThat(released).hasSize(9).allSatisfy(name -> assertThat(present).contains(name));
+        assertThat(released).hasSize(10).allSatisfy(name -> assertThat(present).contains(name));
     }
 
     /** Solutions of labs and kernels of one's own begin with these imports, so the comparison of the API must cover them. */
