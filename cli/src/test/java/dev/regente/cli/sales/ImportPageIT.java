@@ -96,6 +96,29 @@ class ImportPageIT extends PagesFixture {
     }
 
     @Test
+    void nothingIsOfferedForRecordingUntilTheSumIsTheTillsTotal() throws Exception {
+        openImport();
+        upload(
+                "till.csv",
+                "Loja;Vendedor;Data;Subtotal;Frete;Total\nPadaria Azul;45678901234;13/03/2024;40,00;5,00;45,00\n");
+        browser.awaitText("#import .doubt", "Padaria Azul");
+        choose("#import-store", "martins-1");
+        press("[data-answer='store-name=Padaria Azul=martins-1']");
+        browser.awaitText("#import", "1 venda", "A coluna Frete não entra na conta");
+
+        choose("#import-total", "muito");
+        browser.awaitText("#import .error", "Escreva o total como");
+        choose("#import-total", "40,00");
+        browser.awaitText("#import .error", "45,00", "40,00", "Nada é registrado");
+        assertThat(browser.text("#import")).contains("Frete").doesNotContain("Registrar");
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        takePictures("import-total");
+        press("[data-answer='column=amount=Subtotal']");
+        browser.awaitText("#import .found", "1 venda", "40,00");
+        assertThat(browser.find("#import-record").isEnabled()).isTrue();
+    }
+
+    @Test
     void fileIsNotSentAgainAfterItsAnswerWasLost() throws Exception {
         openImport();
         browser.script("const real = window.fetch; window.uploads = 0; window.fetch = (url, options) => {"

@@ -165,6 +165,34 @@ class ImportAnswersIT {
     }
 
     @Test
+    void importRecordsNothingUnlessItsSumIsTheExpectedTotal() throws Exception {
+        String text = "Loja;Subtotal;Frete;Total\ns1;1.040,00;5,00;1.045,00\n";
+        Result other = importFile(text, "--expect-total", "1.040,00");
+        JsonNode programs = new ObjectMapper()
+                .readTree(importFile(text, "--expect-total", "1040", "--json").out());
+
+        assertThat(other.status()).isEqualTo(1);
+        assertThat(other.err()).contains("--column amount=Subtotal", "is R$ 1,045.00, not the expected R$ 1,040.00");
+        assertThat(programs.at("/doubts/0/kind").asText()).isEqualTo("total");
+        assertThat(programs.at("/file/notes").toString()).contains("[\"Frete\",\"5.00\"]");
+        assertThat(importFile(text, "--expect-total", "much").status()).isEqualTo(2);
+        assertThat(node.asked("/api/batches")).isEmpty();
+        assertThat(importFile(text, "--expect-total", "R$ 1045").status()).isZero();
+        assertThat(node.asked("/api/batches")).hasSize(1);
+    }
+
+    @Test
+    void unknownStoreAndAmountGetTheirOptions() throws Exception {
+        String text = "Loja;Valor\nPadaria Azul;5,00\n";
+
+        assertThat(importFile(text, "--store", "s1").err()).contains("--store-name \"Padaria Azul=s1\"");
+        assertThat(importFile(text, "--store-name", "padaria azul=s1").status()).isZero();
+        assertThat(importFile("Item;Price (Gross)\nTea;5,00\n", "--store", "s1").err())
+                .contains("--column \"amount=Price (Gross)\"")
+                .doesNotContain("--store");
+    }
+
+    @Test
     void wrongAnswerIsNamed() throws Exception {
         Result role = importFile(DOUBTFUL, "--column", "price=Valor");
 

@@ -1,27 +1,34 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.file.AnswerTrials.Candidate;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Headings;
+import dev.regente.sales.table.Labels;
 import dev.regente.sales.table.Money;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Compares the column that the headings gave as the amount with the other columns of money. */
 final class AmountSurvey {
-    private static final int MAX_SHOWN = 12;
+    private static final int MAX_SHOWN = 10;
 
     /** A column with more texts than this, and fewer amounts, is not looked at any longer. */
     private static final int MAX_TEXTS = 10;
 
     private static final Pattern MONEY = Pattern.compile(
-            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|price|betrag|net|liquido)\\b");
+            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|price|betrag|net|liquido|ventas|receita|revenue)\\b");
 
+    private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
+    private static final Pattern NO_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");
     /** Numbers that are no rivals of an amount, however large they are, unless its heading says that it is net. */
     private static final Pattern NO_RIVAL =
             Pattern.compile("\\b(saldo|balance|acumulad[ao]|running|cumulative|custo|cost|unit\\w*|kg|peso"
@@ -113,7 +120,10 @@ final class AmountSurvey {
     private List<Sums> money() {
         return others.stream()
                 .filter(column -> column.lines > column.texts)
-                .filter(column -> column.hasCents || has(MONEY, column) || has(FEE, column) || isDiscount(column))
+                .filter(column -> column.hasCents
+                        || isMoney(columns.name(column.index))
+                        || has(FEE, column)
+                        || isDiscount(column))
                 .toList();
     }
 
@@ -128,31 +138,90 @@ final class AmountSurvey {
         return !money().isEmpty();
     }
 
-    Optional<Doubt> doubt() {
-        List<Sums> money = money();
-        long discounts = money.stream()
+    static boolean isMoney(String name) {
+        return MONEY.matcher(name).find() && !NO_MONEY.matcher(name).find();
+    }
+
+    /** Returns the ways in which a column may be the amount: as it is, and, for a price, times the quantity. */
+    static List<Candidate> candidates(List<String> names, List<String> labels, int index) {
+        String label = labels.get(index);
+        Candidate plain = new Candidate(label, Answers.column(Field.AMOUNT, label));
+        String name = names.get(index);
+        boolean mayBePrice = (Headings.isPrice(name) || name.matches("valor|value|amount")) && !name.contains("total");
+        int quantities = Headings.quantities(names);
+        return mayBePrice && quantities >= 0
+                ? List.of(plain, new Candidate(label + " × " + labels.get(quantities), Answers.unitPrice(label)))
+                : List.of(plain);
+    }
+
+    private List<Candidate> candidates(Stream<Integer> indexes) {
+        return indexes.distinct()
+                .limit(MAX_SHOWN)
+                .sorted()
+                .flatMap(index -> candidates(columns.names(), Labels.all(columns.header()), index).stream())
+                .toList();
+    }
+
+    /** Returns the columns whose headings name an amount. */
+    private Stream<Integer> named() {
+        return Stream.concat(
+                Stream.of(chosen.index),
+                columns.unknown().stream().filter(index -> Field.AMOUNT.hasName(columns.name(index))));
+    }
+
+    /** Returns all columns that may be the amount, the likely ones first if there are too many. */
+    List<Candidate> candidates() {
+        return candidates(Stream.of(
+                        named(),
+                        rivals().stream().map(column -> column.index),
+                        money().stream().filter(column -> has(MONEY, column)).map(column -> column.index),
+                        columns.unknown().stream().filter(columns::isPrice),
+                        money().stream().map(column -> column.index))
+                .flatMap(indexes -> indexes));
+    }
+
+    /** Whether the choice that the headings leave open does not matter: gross and net amounts are equal, or no line counts anyway. */
+    boolean areHeadingsSettled(AnswerTrials trials) throws IOException {
+        List<Candidate> open = candidates(named());
+        boolean hasNet = open.stream()
+                .anyMatch(column ->
+                        GROSS_OR_NET.matcher(Headings.normalize(column.text())).find());
+        List<Doubt.Choice> choices = trials.run(open);
+        return choices.isEmpty() || (hasNet && choices.size() == open.size() && AnswerTrials.agree(choices));
+    }
+
+    private List<Sums> rivals() {
+        long discounts = money().stream()
                 .filter(this::isDiscount)
                 .mapToLong(column -> column.absolute)
                 .sum();
-        List<Sums> rivals =
-                money.stream().filter(column -> isRival(column, discounts)).toList();
-        boolean isNet = columns.hasNetAmounts() && money.stream().anyMatch(column -> has(FEE, column));
-        if (!columns.isAmountUnclear() && (columns.isAnswered(Field.AMOUNT) || (rivals.isEmpty() && !isNet))) {
-            return Optional.empty();
-        }
-        List<Sums> shown = new ArrayList<>(money);
-        shown.sort(Comparator.comparing(column -> !rivals.contains(column)));
-        shown.add(0, chosen);
-        List<Doubt.Choice> choices = shown.stream()
-                .limit(MAX_SHOWN)
-                .sorted(Comparator.comparingInt(column -> column.index))
+        return money().stream().filter(column -> isRival(column, discounts)).toList();
+    }
+
+    Optional<Doubt> doubt(AnswerTrials trials) throws IOException {
+        boolean isNet = columns.hasNetAmounts() && money().stream().anyMatch(column -> has(FEE, column));
+        boolean isOpen = !columns.isAnswered(Field.AMOUNT) && (isNet || !rivals().isEmpty());
+        return isOpen
+                ? Optional.of(question(trials)).filter(doubt -> !doubt.choices().isEmpty())
+                : Optional.empty();
+    }
+
+    Doubt question(AnswerTrials trials) throws IOException {
+        return new Doubt(Doubt.Kind.AMOUNT, columns.label(chosen.index), true, trials.run(candidates()));
+    }
+
+    /** Returns the columns of money that are not counted, with their sums over the lines that count. */
+    List<Doubt.Choice> unused() {
+        List<Sums> money = money();
+        return others.stream()
+                .filter(column ->
+                        money.contains(column) || (column.lines > column.texts && has(Headings.OTHER_SUM, column)))
+                .filter(column -> column.lines != chosen.lines || column.larger + column.smaller > 0)
+                .sorted(Comparator.comparing(
+                        column -> !columns.name(column.index).contains("total")))
                 .map(column -> new Doubt.Choice(
-                        columns.label(column.index),
-                        column.lines,
-                        Survey.amount(column.signed),
-                        List.of(Answers.column(Field.AMOUNT, columns.label(column.index)))))
+                        columns.label(column.index), column.lines, Survey.amount(column.signed), List.of()))
                 .toList();
-        return Optional.of(new Doubt(Doubt.Kind.AMOUNT, columns.label(chosen.index), true, choices));
     }
 
     /** Whether a column may be the amount: one before fees were taken, or one after a discount was given. */

@@ -28,7 +28,11 @@ final class EntryKinds {
     /** The reason for leaving out a line with a value that the user said to skip. */
     static final String SKIPPED = "line-skipped";
 
-    private static final String UNCLEAR = "unclear-kind";
+    /** The reason for leaving out a line whose amount is zero. */
+    static final String FREE = "line-free";
+
+    static final String UNCLEAR = "unclear-kind";
+    static final String PARTLY = "partly-refunded";
 
     private static final String RETURN_OR_SALE = "{}: is this a sale, a return, or neither?";
 
@@ -39,6 +43,9 @@ final class EntryKinds {
     private static final Set<String> NO = Set.of("", "no", "n", "nao", "false", "0", "falso", "-");
 
     private static final String CANCELLED = "(?<!nao |not )\\bcancel(ad[ao]|l?ed)\\b";
+    /** What is pending with these words is the delivery, not the payment. */
+    static final String SHIPPING = "envio|entrega|frete|retirada|coleta|separacao|ship|fulfil|deliver|pickup|dispatch";
+
     private static final String RETURNED = "devoluc|estorn|reembols|refund|chargeback";
 
     /** What the kind of an entry means. The first one whose words are found applies. */
@@ -87,8 +94,9 @@ final class EntryKinds {
                         + "|not (paid|approved|captured))");
 
         private static final Pattern PARTLY = Pattern.compile("parcial|partial|teilweise");
-        private static final Pattern PENDING =
-                Pattern.compile("\\b(pend|aguard|awaiting|on.hold|uncaptured|incomplet|em analise|in review)");
+        private static final Pattern PENDING = Pattern.compile(
+                "^(?!.*(" + SHIPPING
+                        + ")).*\\b(pend(ente|iente|ing|encia)|aguard|awaiting|on.hold|uncaptured|incomplet|em analise|in review)");
 
         static Status of(String text) {
             String plain = TextNormalizer.normalize(text);
@@ -151,11 +159,6 @@ final class EntryKinds {
         return kind(cells) == Kind.PAYMENT;
     }
 
-    /** Whether the status says that the sale may not be paid yet. */
-    boolean isPending(List<String> cells) {
-        return statuses.apply(columns.text(Field.STATUS, cells)).pending();
-    }
-
     private Kind kind(List<String> cells) {
         return kinds.apply(columns.text(Field.KIND, cells));
     }
@@ -173,7 +176,8 @@ final class EntryKinds {
         }
         int sign = meaning == Meaning.RETURN ? -1 : sign(cells, format);
         if (left.signum() > 0 && sign >= 0) {
-            checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE, format);
+            boolean isRefunded = left.compareTo(amount) != 0; // that explains the words about it
+            checkOtherTexts(cells, sign > 0 || meaning == Meaning.SALE || isRefunded, isRefunded, format);
         }
         return sign < 0 && left.signum() > 0 ? left.negate() : left;
     }
@@ -230,8 +234,8 @@ final class EntryKinds {
         return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).takenBack();
     }
 
-    private static InvalidLine partlyRefunded(String value) {
-        return new InvalidLine("partly-refunded", "part of this sale was paid back: write what is left", value);
+    static InvalidLine partlyRefunded(String value) {
+        return new InvalidLine(PARTLY, "part of this sale was paid back: write what is left", value);
     }
 
     private BigDecimal withoutRefund(BigDecimal amount, List<String> cells, FileFormat format) throws InvalidLine {
@@ -285,7 +289,8 @@ final class EntryKinds {
     }
 
     /** Rejects a line with a positive amount if the product, or a column without a known role, says that it is no sale. */
-    private void checkOtherTexts(List<String> cells, boolean isSale, FileFormat format) throws InvalidLine {
+    private void checkOtherTexts(List<String> cells, boolean isSale, boolean isRefunded, FileFormat format)
+            throws InvalidLine {
         for (Map.Entry<Integer, String> out : format.moneyOut().entrySet()) {
             String text = Columns.cell(cells, out.getKey());
             if (MoneyOut.normalize(text).equals(out.getValue())) {
@@ -315,7 +320,9 @@ final class EntryKinds {
             if (!text.isEmpty()
                     && Character.isLetter(text.charAt(0))
                     && ((!isSale && returnTexts.apply(text))
-                            || (text.indexOf(' ') < 0 && statuses.apply(text).takenBack()))) {
+                            || (!isRefunded
+                                    && text.indexOf(' ') < 0
+                                    && statuses.apply(text).takenBack()))) {
                 throw doubtful(text);
             }
         }

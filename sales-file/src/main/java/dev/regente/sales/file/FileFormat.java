@@ -16,6 +16,7 @@ import java.util.Set;
  * @param paymentKinds whether the kinds of entries are kinds of payment, where "debit" is a card
  * @param repeatedTables the first lines of tables that repeat the sales above them, such as a summary by day
  * @param moneyOut the text by which a column without a known role marks money that went out, by the column's index
+ * @param orders what {@link OrderLines} found to be left of orders with several lines, by their first line
  */
 record FileFormat(
         Days.Order order,
@@ -25,12 +26,13 @@ record FileFormat(
         int fields,
         boolean paymentKinds,
         Set<Integer> repeatedTables,
-        Map<Integer, String> moneyOut) {
+        Map<Integer, String> moneyOut,
+        Map<Integer, Long> orders) {
     /** The format of most files. */
-    static final FileFormat DEFAULT =
-            new FileFormat(Days.Order.DAY_FIRST, true, false, Money.Decimals.COMMA, 0, false, Set.of(), Map.of());
+    static final FileFormat DEFAULT = new FileFormat(
+            Days.Order.DAY_FIRST, true, false, Money.Decimals.COMMA, 0, false, Set.of(), Map.of(), Map.of());
 
     FileFormat with(Money.Decimals other) {
-        return new FileFormat(order, dated, carried, other, fields, paymentKinds, repeatedTables, moneyOut);
+        return new FileFormat(order, dated, carried, other, fields, paymentKinds, repeatedTables, moneyOut, orders);
     }
 }

@@ -3,7 +3,6 @@ package dev.regente.sales.file;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Field;
-import dev.regente.sales.table.Labels;
 import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.TextNormalizer;
@@ -11,10 +10,10 @@ import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,9 +27,6 @@ final class FilePass<E extends Exception> {
     /** A text with numbers that are not all in one, as most dates have them. */
     private static final Pattern DATE = Pattern.compile(".*\\d[-/., ].*\\d.*");
 
-    /** The beginning of a sum other than zero, perhaps with a sign or currency before it. */
-    private static final Pattern SUM = Pattern.compile("\\D{0,5}[0.,]*+[1-9]");
-
     private final TableFile file;
     private final FileFormat format;
     private final Supplier<String> ids;
@@ -39,10 +35,8 @@ final class FilePass<E extends Exception> {
 
     private final OwnIds ownIds = new OwnIds();
     private final Survey survey;
-    /** The column under each of whose values an amount counts once; -1 if there is none. */
-    private final int oncePer;
-
-    private final HashTable countedOrders = new HashTable();
+    private final OrderLines orders;
+    private final Set<String> noted = new HashSet<>();
     private final SalesFile.Visitor<E> visitor;
     private final Columns columns;
     private final SalesFile.Hints hints;
@@ -50,16 +44,11 @@ final class FilePass<E extends Exception> {
     private final SaleParser parser;
     private final TotalLines totals;
     private final RepeatedTables tables = new RepeatedTables();
-    private final List<Integer> otherSums;
-    /** Those of {@link #otherSums} with sums other than zero. */
-    private final Set<Integer> notCounted = new TreeSet<>();
+
     /** The date given above the current sales; null if there is none. */
     private LocalDate dateAbove;
 
     private boolean inOtherTable;
-    private boolean pendingReported;
-    private String lastOrder = "";
-    private boolean ordersRepeated;
     private boolean encodingReported;
     /** The number of sales, valid or not; {@link #splitAmounts} counts those whose amount seems to be split by a comma. */
     private int saleLines;
@@ -68,7 +57,7 @@ final class FilePass<E extends Exception> {
 
     /**
      * @param format the format in which to read the file
-     * @param idColumns the readings of the headings for which to compute digests
+     * @param idColumns the readings of the headings for which to compute digests; with none, no evidence on the sum is collected either
      * @param ids gives the id of each line that is not blank; null while the file is being checked
      */
     FilePass(
@@ -88,13 +77,9 @@ final class FilePass<E extends Exception> {
         identities = idColumns.stream().map(FileIdentity::new).toList();
         detector = new FormatDetector(columns, file.hasSemicolons(), file.isWorkbook());
         parser = new SaleParser(file, catalog, hints);
-        survey = ids == null ? new Survey(columns, hints.answers(), parser.meanings(), format.decimals()) : null;
-        oncePer = hints.answers()
-                .oncePer()
-                .map(label -> Labels.find(columns.header(), label))
-                .orElse(-1);
+        survey = idColumns.isEmpty() ? null : new Survey(columns, hints, parser.meanings(), format.decimals());
+        orders = new OrderLines(columns, hints.answers(), format, parser);
         totals = new TotalLines(columns, catalog);
-        otherSums = columns.otherSums();
         encodingReported = file.guessedEncoding().isEmpty();
     }
 
@@ -127,13 +112,10 @@ final class FilePass<E extends Exception> {
         if (saleLines > 0 && splitAmounts == saleLines) {
             throw new UnusableFile("file-commas");
         }
-        if (!notCounted.isEmpty()) {
-            List<String> headings =
-                    notCounted.stream().map(columns.header()::get).toList();
-            visitor.note("not-counted", SafeText.of(String.join(", ", headings)));
-        }
         return detector.format(
-                hints.order() != null ? hints.order() : hints.answers().order().orElse(null), tables.found());
+                hints.order() != null ? hints.order() : hints.answers().order().orElse(null),
+                tables.found(),
+                orders.left());
     }
 
     private void readTitle(String text) {
@@ -180,11 +162,9 @@ final class FilePass<E extends Exception> {
     }
 
     private void readSale(Table.Line line, String id) throws IOException, E {
-        parser.setLine(line);
-        if (repeatsOrder(line)) {
-            if (!columns.hasOrderTotals()) {
-                refuseRepeatedOrder(line);
-            }
+        OrderLines.Item item = orders.add(line, dateAbove);
+        if (item != null && item.first() != line.number()) {
+            readFurtherItem(item);
             return;
         }
         detectFormat(line);
@@ -200,30 +180,30 @@ final class FilePass<E extends Exception> {
         }
         try {
             SalesFile.Row row = parser.parse(format, dateAbove, id);
-            if (isCountedOrder(line, row)) {
-                return;
-            }
-            if (survey != null) {
+            if (ids == null) {
                 tables.add(row);
             }
             if (!repeated) {
-                count(line, row);
+                count(line, row, item != null);
             }
         } catch (InvalidLine e) {
             if (!repeated) {
                 if (survey != null && line.fault() == null) {
-                    survey.addOther(line.cells(), e);
+                    survey.addOther(line, parser.place(format, dateAbove), item != null, e);
+                }
+                if (e.reason().equals(EntryKinds.FREE)) {
+                    noteOnce("free", line);
                 }
                 visitor.bad(e.at(line));
             }
         }
     }
 
-    private void count(Table.Line line, SalesFile.Row row) throws E {
+    private void count(Table.Line line, SalesFile.Row row, boolean beginsOrder) throws E {
         BigDecimal amount = new BigDecimal(row.amount());
         totals.add(amount, line);
         if (survey != null) {
-            survey.addSale(line.cells(), row, amount);
+            survey.addSale(line, parser.place(format, dateAbove), beginsOrder, row);
             String ownId = parser.text(Field.ID);
             if (ownId.isEmpty()) {
                 identities.forEach(FileIdentity::useLastPlace);
@@ -234,38 +214,44 @@ final class FilePass<E extends Exception> {
         visitor.sale(row);
     }
 
-    private void refuseRepeatedOrder(Table.Line line) throws E {
-        InvalidLine reason = new InvalidLine(
-                "order-total", "{}: the total of the whole order again, or one more item?", parser.text(Field.AMOUNT));
-        try {
-            if (survey != null) {
-                survey.addRepeatedOrder(line.cells(), parser.parse(format, dateAbove, null));
-            }
-        } catch (InvalidLine e) {
-            // the line would not count either way, so it belongs to neither sum
+    /** Reads a line whose order has been counted, or may have been. */
+    private void readFurtherItem(OrderLines.Item item) throws E {
+        Table.Line line = item.whole();
+        parser.setLine(line);
+        if (item.isGuess()) {
+            refuseRepeatedOrder(line, item.fault());
+            return;
         }
-        visitor.bad(reason.at(line));
-    }
-
-    /** Whether an earlier line has the order and amount of this one, and the user said that such an amount counts once. */
-    private boolean isCountedOrder(Table.Line line, SalesFile.Row row) {
-        String number = oncePer < 0 ? "" : Columns.cell(line.cells(), oncePer);
-        boolean counted = !number.isEmpty()
-                && countedOrders.putIfAbsent(OrderSurvey.key(number, row) + '\n' + row.amount(), 1) != 0;
-        if (counted) {
-            noteRepeatedOrder(line);
+        noteOnce("order", line);
+        Long left = format.orders().get(item.first());
+        boolean isCause = left != null && left == OrderLines.UNCLEAR && item.fault() != null;
+        if (survey != null) {
+            survey.addFurtherItem(line, item.first(), left, isCause ? item.fault() : null);
         }
-        return counted;
-    }
-
-    private void noteRepeatedOrder(Table.Line line) {
-        if (!ordersRepeated) {
-            ordersRepeated = true;
-            visitor.note("order", line.number());
+        if (isCause && !item.fault().reason().equals(EntryKinds.VOIDED)) {
+            visitor.bad(item.fault().at(line));
         }
     }
 
-    /** Looks for dates and sums in the columns without a known role. */
+    /** A line that is left out by itself is no error, though its refund may be that of the order above. */
+    private void refuseRepeatedOrder(Table.Line line, InvalidLine fault) throws E {
+        if (survey != null && fault == null) {
+            survey.addRepeatedOrder(line, parser.place(format, dateAbove));
+        } else if (survey != null) {
+            survey.addOther(line, parser.place(format, dateAbove), false, fault);
+        }
+        String question = "{}: the total of the whole order again, or one more item?";
+        visitor.bad(
+                (fault != null ? fault : new InvalidLine("order-total", question, parser.text(Field.AMOUNT))).at(line));
+    }
+
+    private void noteOnce(String word, Table.Line line) {
+        if (noted.add(word)) {
+            visitor.note(word, line.number());
+        }
+    }
+
+    /** Looks for dates in the columns without a known role. */
     private void checkOtherColumns(Table.Line line) throws UnusableFile {
         if (columns.hasTwoAmounts(line.cells())) {
             throw columns.cardsOrEntries();
@@ -277,16 +263,6 @@ final class FilePass<E extends Exception> {
                     && parser.parseDate(text).isPresent()) {
                 throw columns.unknownDate(index);
             }
-        }
-        for (int index : otherSums) {
-            if (!notCounted.contains(index)
-                    && SUM.matcher(Columns.cell(line.cells(), index)).lookingAt()) {
-                notCounted.add(index);
-            }
-        }
-        if (!pendingReported && parser.kinds().isPending(line.cells())) {
-            pendingReported = true;
-            visitor.note("pending", line.number(), SafeText.of(parser.text(Field.STATUS)));
         }
     }
 
@@ -302,21 +278,10 @@ final class FilePass<E extends Exception> {
         }
     }
 
-    /** Whether a line has the order and amount of the line before, in a table that has, or may have, totals of whole orders. */
-    private boolean repeatsOrder(Table.Line line) {
-        String last = lastOrder;
-        lastOrder = hints.answers().coversOrders() ? "" : columns.orderKey(line.cells());
-        boolean repeated = !lastOrder.isEmpty() && lastOrder.equals(last);
-        if (repeated && columns.hasOrderTotals()) {
-            noteRepeatedOrder(line);
-        }
-        return repeated;
-    }
-
     private void detectFormat(Table.Line line) {
         String day = parser.text(Field.DATE);
         Optional<Days> read = day.isEmpty() ? Optional.empty() : parser.parseDate(day);
-        if (survey != null && line.fault() == null) {
+        if (ids == null && line.fault() == null) {
             String amount = parser.text(Field.AMOUNT);
             detector.add(day, read, amount, line.cells(), parser.kinds().isPayment(line.cells()));
             saleLines++;

@@ -66,6 +66,9 @@ public final class FileSummary implements SalesFile.Visitor<RuntimeException> {
     @Override
     public void bad(BadLine line) {
         progress.accept(1);
+        if (line.reason().equals(EntryKinds.FREE)) {
+            return; // a note names it
+        }
         if (line.reason().equals(EntryKinds.VOIDED)) {
             voidedCount++;
             return;

@@ -5,6 +5,7 @@ import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
 import dev.regente.sales.table.UnusableFile;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -80,7 +81,7 @@ final class FormatDetector {
      * @param repeatedTables the first lines of tables that repeat the sales above them
      * @throws UnusableFile if day and month could be swapped and nothing shows their order
      */
-    FileFormat format(Days.Order chosen, Set<Integer> repeatedTables) throws UnusableFile {
+    FileFormat format(Days.Order chosen, Set<Integer> repeatedTables, Map<Integer, Long> orders) throws UnusableFile {
         Money.Decimals decimals =
                 commas == points ? Money.Decimals.UNKNOWN : commas ? Money.Decimals.COMMA : Money.Decimals.POINT;
         boolean dated = !last.isEmpty();
@@ -94,7 +95,8 @@ final class FormatDetector {
                 fields,
                 paymentKinds,
                 repeatedTables,
-                moneyOut.found(cards || paymentKinds));
+                moneyOut.found(cards || paymentKinds),
+                orders);
     }
 
     private Days.Order order() throws UnusableFile {

@@ -6,10 +6,10 @@ import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.Money;
 import dev.regente.sales.table.TextNormalizer;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -43,7 +43,6 @@ final class OrderSurvey {
         private int orders;
         private int differences;
         private int repeats;
-        private long repeatedCents;
         private int refused;
         private boolean hasEqualQuantities;
 
@@ -64,8 +63,6 @@ final class OrderSurvey {
     private final int amountColumn;
     private final int quantityColumn;
     private Survey.Entry last;
-    private int lines;
-    private long cents;
 
     OrderSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
         this.columns = columns;
@@ -78,10 +75,7 @@ final class OrderSurvey {
         instalments = isAboutInstalment(amountColumn)
                 ? List.of()
                 : unknown.stream().filter(this::isAboutInstalment).toList();
-        List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
-        unknown.stream()
-                .filter(index -> ORDER.matcher(columns.name(index)).matches())
-                .forEach(named::add);
+        List<Integer> named = named(columns);
         named.stream().limit(MAX_NAMED_COLUMNS).forEach(index -> candidates.add(new Numbers(index, true)));
         unknown.stream()
                 .filter(index -> !named.contains(index)
@@ -93,16 +87,33 @@ final class OrderSurvey {
         return INSTALMENT.matcher(columns.name(index)).find();
     }
 
-    /** Returns what the lines of one order have in common. Tills count their numbers anew in each store, and some on each day. */
-    static String key(String number, SalesFile.Row row) {
-        return number + '\n' + row.store() + '\n' + row.date();
+    /** Returns the columns whose headings say that they have the numbers of orders. */
+    static List<Integer> named(Columns columns) {
+        List<Integer> named = new ArrayList<>(columns.indexes(Field.ORDER));
+        columns.unknown().stream()
+                .filter(index -> ORDER.matcher(columns.name(index)).matches())
+                .forEach(named::add);
+        return named;
+    }
+
+    /** Returns the answers that may change how repeated amounts count. */
+    List<AnswerTrials.Candidate> answers() {
+        List<AnswerTrials.Candidate> all = new ArrayList<>();
+        for (Numbers column : candidates) {
+            String label = columns.label(column.index);
+            if (column.amounts != null || (column.repeats > 0 && !column.isRuledOut)) {
+                all.add(new AnswerTrials.Candidate(label, "once-per=" + label));
+            }
+        }
+        all.stream()
+                .findFirst()
+                .ifPresent(first -> all.add(new AnswerTrials.Candidate(first.text(), Answers.EACH_LINE)));
+        return all;
     }
 
     /** @param counts false for a line that is refused because of its repeated amount */
     void add(Survey.Entry entry, boolean counts) {
-        lines++;
-        cents += entry.counted();
-        if (entry.counted() < 0) {
+        if (entry.counted() < 0 || entry.written() < 0) {
             return;
         }
         for (Numbers column : candidates) {
@@ -111,7 +122,7 @@ final class OrderSurvey {
                 continue;
             }
             long earlier = column.amounts != null
-                    ? column.amounts.putIfAbsent(key(number, entry.row()), entry.written())
+                    ? column.amounts.putIfAbsent(number + '\n' + entry.place(), entry.written())
                     : amountAbove(column, number, entry);
             if (earlier == 0) {
                 column.orders++;
@@ -120,7 +131,6 @@ final class OrderSurvey {
                 column.isRuledOut = column.amounts == null;
             } else {
                 column.repeats++;
-                column.repeatedCents += entry.counted();
                 column.refused += counts ? 0 : 1;
                 column.hasEqualQuantities |= quantity(entry).equals(quantity(last));
             }
@@ -132,7 +142,7 @@ final class OrderSurvey {
     private long amountAbove(Numbers column, String number, Survey.Entry entry) {
         if (last == null
                 || !number.equals(Columns.cell(last.cells(), column.index))
-                || !Objects.equals(last.row().date(), entry.row().date())) {
+                || !last.place().equals(entry.place())) {
             return 0;
         }
         column.isRuledOut = !NUMBER.matcher(number).matches() || !isOtherItem(entry);
@@ -145,7 +155,7 @@ final class OrderSurvey {
             return true;
         }
         if (columns.has(Field.PRODUCT)) {
-            return !Objects.equals(last.row().product(), entry.row().product());
+            return !columns.text(Field.PRODUCT, last.cells()).equals(columns.text(Field.PRODUCT, entry.cells()));
         }
         return unknown.stream().anyMatch(index -> {
             String text = Columns.cell(entry.cells(), index);
@@ -167,7 +177,7 @@ final class OrderSurvey {
     }
 
     /** @param hasOtherMoney whether the table has columns of money besides the amount */
-    Optional<Doubt> doubt(boolean hasOtherMoney) {
+    Optional<Doubt> doubt(boolean hasOtherMoney, AnswerTrials trials) throws IOException {
         if (columns.isPrice(amountColumn) && !columns.name(amountColumn).contains("total")) {
             return Optional.empty();
         }
@@ -178,14 +188,12 @@ final class OrderSurvey {
                     && (hasOtherMoney || !isChance(column));
             if (isEvident || column.refused > 0) {
                 String label = columns.label(column.index);
-                Doubt.Choice once = new Doubt.Choice(
-                        "once",
-                        lines - column.repeats,
-                        Survey.amount(cents - column.repeatedCents),
-                        List.of("once-per=" + label));
-                Doubt.Choice each = new Doubt.Choice("each", lines, Survey.amount(cents), List.of(Answers.EACH_LINE));
+                List<Doubt.Choice> choices = trials.runAll(List.of(
+                        new AnswerTrials.Candidate("once", "once-per=" + label),
+                        new AnswerTrials.Candidate("each", Answers.EACH_LINE)));
                 boolean stops = isEvident && column.repeats > column.refused;
-                return Optional.of(new Doubt(Doubt.Kind.ORDER, label, stops, List.of(once, each)));
+                boolean isOpen = !AnswerTrials.agree(choices);
+                return isOpen ? Optional.of(new Doubt(Doubt.Kind.ORDER, label, stops, choices)) : Optional.empty();
             }
         }
         return Optional.empty();

@@ -79,7 +79,7 @@ final class SaleParser {
         currency = hints.answers().isGuessing() ? "" : hints.answers().currency();
         boolean utc = columns.hasTimesInUtc();
         days = new Cache<>(text -> Days.parseCell(utc ? Days.inUtc(text) : text, file.uses1904Dates(), hints.zone()));
-        stores = new Cache<>(catalog::findStore);
+        stores = new Cache<>(name -> catalog.findStore(hints.answers().store(name)));
         sellers = new Cache<>(catalog::findSeller);
     }
 
@@ -114,12 +114,12 @@ final class SaleParser {
      */
     SalesFile.Row parse(FileFormat format, LocalDate dateAbove, String id) throws InvalidLine {
         checkFields(format);
-        Meaning meaning = meanings.meaning(line.cells());
-        if (meaning == Meaning.SKIP) {
-            throw new InvalidLine(EntryKinds.SKIPPED, "this line is skipped", "");
+        Long left = format.orders().get(line.number());
+        if (meanings.meaning(line.cells()) == Meaning.SKIP || (left != null && left == OrderLines.SKIPPED)) {
+            throw skipped();
         }
         String store = store();
-        BigDecimal amount = amount(format, meaning);
+        BigDecimal amount = left == null ? counted(format) : leftOfOrder(left, format);
         String given = text(Field.ID);
         if (!given.isEmpty() && !FileIdentity.OWN_ID.matcher(given).matches()) {
             throw new InvalidLine("bad-id", "{} is no id like a UUID", given);
@@ -222,10 +222,59 @@ final class SaleParser {
         return id;
     }
 
-    /** Returns the amount, which is negative for a return. */
-    private BigDecimal amount(FileFormat format, Meaning meaning) throws InvalidLine {
+    /** Returns the store and the day of the line, within which a till counts the numbers of its orders. */
+    String place(FileFormat format, LocalDate dateAbove) {
+        String day = text(Field.DATE);
+        return text(Field.STORE)
+                + '\n'
+                + (day.isEmpty()
+                        ? String.valueOf(dateAbove)
+                        : parseDate(day)
+                                .flatMap(read -> read.in(format.order()))
+                                .map(LocalDate::toString)
+                                .orElse(day));
+    }
+
+    private static InvalidLine skipped() {
+        return new InvalidLine(EntryKinds.SKIPPED, "this line is skipped", "");
+    }
+
+    private BigDecimal leftOfOrder(long cents, FileFormat format) throws InvalidLine {
+        if (cents == OrderLines.VOIDED) {
+            throw new InvalidLine(EntryKinds.VOIDED, "this sale was taken back", "");
+        }
+        if (cents != OrderLines.UNCLEAR) {
+            return Survey.amount(cents);
+        }
+        try {
+            counted(format);
+        } catch (InvalidLine e) {
+            if (!e.reason().equals(EntryKinds.VOIDED)) {
+                throw e;
+            }
+        }
+        throw EntryKinds.partlyRefunded("");
+    }
+
+    /** Returns what this line counts by itself, which is negative for a return. */
+    BigDecimal counted(FileFormat format) throws InvalidLine {
+        Meaning meaning = meanings.meaning(line.cells());
+        if (meaning == Meaning.SKIP) {
+            throw skipped();
+        }
         String written = text(Field.AMOUNT);
-        BigDecimal amount = columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO);
+        Optional<BigDecimal> read = columns.amount(line.cells(), format.decimals());
+        BigDecimal amount = read.orElse(BigDecimal.ZERO);
+        if (read.isPresent() && amount.signum() == 0) {
+            // without an item or anything else that it is about, such a line is rather a typing error
+            boolean isItem =
+                    line.cells().stream().filter(cell -> !cell.isEmpty()).count() > 2
+                            || !text(Field.PRODUCT).isEmpty();
+            throw new InvalidLine(
+                    isItem ? EntryKinds.FREE : "bad-amount",
+                    "{} is no amount of a sale, which cannot be zero",
+                    written);
+        }
         if (amount.signum() == 0 && OTHER_CURRENCY.matcher(written).find()) {
             throw otherCurrency(written);
         }

@@ -10,10 +10,12 @@ import dev.regente.sales.table.Money;
 import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -44,16 +46,23 @@ public final class SalesFile {
     /** The reason of an {@link UnusableFile} with {@link Doubt}s, which {@link Hints#answers} settle. */
     public static final String IN_DOUBT = "file-doubt";
 
+    /** The reason of an {@link UnusableFile} whose sum is not the one that the user expects. */
+    public static final String OTHER_TOTAL = "file-total";
+
     /** The lines from which to guess the formats, so that one reading of a long file usually confirms them. */
     private static final int SAMPLE_LINES = 200;
 
     /** How often to read a file to detect its formats; two or three times are enough for all known files. */
     private static final int MAX_ATTEMPTS = 10;
 
+    private static final int MAX_UNUSED = 12;
+
     private final TableFile file;
     private final Hints hints;
     private final Catalog catalog;
     private FileFormat format = FileFormat.DEFAULT;
+    private final AnswerTrials trials;
+    private Survey survey;
     private OwnIds ownIds;
     private List<Doubt> doubts = List.of();
     private List<Breakdown> breakdowns = List.of();
@@ -190,7 +199,8 @@ public final class SalesFile {
         default void note(String word, Object... arguments) {}
     }
 
-    private SalesFile(TableFile file, Hints hints, Catalog catalog) {
+    private SalesFile(FileContent content, TableFile file, Hints hints, Catalog catalog) {
+        trials = new AnswerTrials(content, hints, catalog);
         this.file = file;
         this.hints = hints;
         this.catalog = catalog;
@@ -207,6 +217,16 @@ public final class SalesFile {
 
     /** Opens a file as {@link #open(Path, Hints, Catalog)} does. */
     public static SalesFile open(FileContent content, Hints hints, Catalog catalog) throws IOException {
+        try {
+            return openTable(content, hints, catalog);
+        } catch (UnusableFile e) {
+            throw e.reason().equals("file-header")
+                    ? e.withDoubts(new AnswerTrials(content, hints, catalog).amountAmong(e.headings()))
+                    : e;
+        }
+    }
+
+    static SalesFile openTable(FileContent content, Hints hints, Catalog catalog) throws IOException {
         EnumSet<Field> needed =
                 hints.store() == null ? EnumSet.of(Field.STORE, Field.AMOUNT) : EnumSet.of(Field.AMOUNT);
         TableFile file =
@@ -214,7 +234,7 @@ public final class SalesFile {
         if (catalog.needsSeller() && hints.seller() == null && !file.columns().has(Field.SELLER)) {
             throw new UnusableFile("file-seller").withHeadings(file.columns().header());
         }
-        return new SalesFile(file, hints, catalog);
+        return new SalesFile(content, file, hints, catalog);
     }
 
     /**
@@ -224,7 +244,21 @@ public final class SalesFile {
      * @return the visitor of the last attempt
      */
     public <V extends Visitor<RuntimeException>> V check(Supplier<V> visitors) throws IOException {
-        List<Columns> idColumns = file.columnsForIds();
+        Reading<V> last = detectFormat(file.columnsForIds(), visitors);
+        conclude(last.pass());
+        addNotes(last.visitor());
+        return last.visitor();
+    }
+
+    /** Reads the file as {@link #check} does, but finds no doubts and no ids. */
+    <V extends Visitor<RuntimeException>> V sum(Supplier<V> visitors) throws IOException {
+        return detectFormat(List.of(), visitors).visitor();
+    }
+
+    private record Reading<V>(FilePass<?> pass, V visitor) {}
+
+    private <V extends Visitor<RuntimeException>> Reading<V> detectFormat(List<Columns> idColumns, Supplier<V> visitors)
+            throws IOException {
         format = guessFormat();
         Money.Decimals detected = Money.Decimals.UNKNOWN;
         for (int attempt = 1; ; attempt++) {
@@ -237,9 +271,7 @@ public final class SalesFile {
             }
             detected = better.decimals();
             if (better.equals(format) || attempt == MAX_ATTEMPTS) {
-                conclude(pass);
-                addNotes(visitor);
-                return visitor;
+                return new Reading<>(pass, visitor);
             }
             format = better;
         }
@@ -257,25 +289,26 @@ public final class SalesFile {
                     sample.fields(),
                     sample.paymentKinds(),
                     format.repeatedTables(),
-                    sample.moneyOut());
+                    sample.moneyOut(),
+                    format.orders());
         } catch (UnusableFile e) {
             return format; // the whole file decides
         }
     }
 
-    private void conclude(FilePass<?> pass) throws UnusableFile {
-        Survey survey = pass.survey();
-        if (file.columns().isAmountUnclear()) {
+    private void conclude(FilePass<?> pass) throws IOException {
+        survey = pass.survey();
+        if (file.columns().isAmountUnclear() && !survey.amounts().areHeadingsSettled(trials)) {
             throw file.columns()
                     .refusal()
                     .orElseThrow()
-                    .withDoubts(survey.amountDoubt().stream().toList());
+                    .withDoubts(List.of(survey.amounts().question(trials)));
         }
         ownIds = pass.ownIds();
         if (ownIds.repeated() != null) {
             throw unclearIds(IDS_REPEATED, ownIds.repeated());
         }
-        doubts = hints.answers().isGuessing() ? List.of() : survey.doubts();
+        doubts = hints.answers().isGuessing() ? List.of() : survey.doubts(trials);
         breakdowns = survey.breakdowns();
         identities = pass.identities();
         use(identities.get(0));
@@ -305,6 +338,28 @@ public final class SalesFile {
         }
     }
 
+    /**
+     * Throws unless the sum that {@link #check} found is the shop's own total; its doubt shows what would explain the difference.
+     *
+     * @param expected null to accept any sum
+     */
+    public void requireTotal(BigDecimal expected) throws IOException {
+        if (expected != null && expected.compareTo(survey.total()) != 0) {
+            List<Doubt> found = new ArrayList<>(doubts);
+            List<Doubt.Choice> causes = survey.explain(expected, trials);
+            if (!causes.isEmpty()) {
+                found.add(new Doubt(Doubt.Kind.TOTAL, file.columns().heading(Field.AMOUNT), true, causes));
+            }
+            throw new UnusableFile(
+                            OTHER_TOTAL,
+                            survey.total().toPlainString(),
+                            expected.toPlainString(),
+                            survey.total().subtract(expected).abs().toPlainString())
+                    .withHeadings(file.columns().header())
+                    .withDoubts(found);
+        }
+    }
+
     private UnusableFile unclearIds(String reason, String id) {
         Columns columns = file.columns();
         return new UnusableFile(reason, columns.heading(Field.ID), id).withHeadings(columns.header());
@@ -312,6 +367,9 @@ public final class SalesFile {
 
     private void addNotes(Visitor<?> visitor) {
         file.chosenSheet().ifPresent(sheet -> visitor.note("sheet", sheet));
+        if (file.summaryLine() > 0) {
+            visitor.note("summary", file.summaryLine(), file.headerLine());
+        }
         if (format.carried()) {
             visitor.note("carried");
         }
@@ -321,6 +379,9 @@ public final class SalesFile {
         if (format.order() == Days.Order.MONTH_FIRST) {
             visitor.note("month-first");
         }
+        survey.amounts().unused().stream()
+                .limit(MAX_UNUSED)
+                .forEach(column -> visitor.note("unused", column.text(), column.sum()));
     }
 
     /**

@@ -15,6 +15,8 @@ enum Sense {
     BACK(""),
     /** A fee, a payout or another entry that is neither a sale nor a return, by the same words. */
     OTHER_ENTRY(""),
+    /** An order that may never be paid, by the same words. */
+    PENDING(""),
     SALE(
             "(vend|vent)as?\\b.*|(sale|charge)s?\\b.*|(order|pedido|recebimento|settlement|receita|cobranca|capture|verkauf)s?"
                     + "|(payment|pagamento|pago|pix) (received|recebido|recibido|aprovado)|(order|website|mobile|express checkout) payment"),
@@ -25,8 +27,9 @@ enum Sense {
     /** A step in the life of an order that is, or will be, paid. */
     PROGRESS(
             "(wc.|(pedido|pagamento|venda|payment|order) )?((conclu|aprov|autoriz|captur|confirm|finaliz|fatur|factur|envi|despach"
-                    + "|liquid|quit|receb|realiz|efetu|efetiv|fech|emit|atend|process|complet|entreg|aprob|pag|retir|post)[ai]d[ao]s?"
+                    + "|liquid|quit|receb|realiz|efetu|efetiv|fech|cerr|emit|atend|process|complet|entreg|aprob|pag|retir|post)[ai]d[ao]s?"
                     + "|pag[ao]|entregue|complet[ao]|ok|sucesso|normal|ativ[ao]|valid[ao]|abert[ao]|nov[ao]|disponivel|a caminho|a enviar"
+                    + "|(?=.*(pend|aguard|awaiting)).*(" + EntryKinds.SHIPPING + ").*"
                     + "|em (separacao|transporte|transito|andamento|aberto|processamento)|processando|paid|completed?|approved|authori[sz]ed|captured"
                     + "|confirmed|succeeded|success(ful)?|settled|shipped|delivered|(un)?fulfilled|processing|processed|closed|open|new|active|done"
                     + "|bezahlt|abgeschlossen)"),
@@ -64,7 +67,7 @@ enum Sense {
             return OTHER_ENTRY;
         }
         if (EntryKinds.isPending(text)) {
-            return PROGRESS;
+            return PENDING;
         }
         for (Sense sense : values()) {
             if (sense.words.matcher(plain).matches()) {

@@ -5,11 +5,15 @@ import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.Table;
 import dev.regente.sales.table.TextNormalizer;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,6 +22,8 @@ import java.util.regex.Pattern;
 final class Survey {
     /** Columns further to the right give no evidence. */
     private static final int MAX_COLUMNS = 300;
+
+    private static final int MAX_STORES = 10;
 
     private static final String CURRENCIES = "(" + ValueSurvey.COMMON_CURRENCIES + "|dolares|dollars|euros|pesos)\\b";
     private static final Pattern IN_HEADING = Pattern.compile("\\b" + CURRENCIES);
@@ -30,8 +36,10 @@ final class Survey {
      * @param written its amount in cents, as it is in the file; 0 if it has none
      * @param row its sale; null if it is not counted
      * @param counted the cents of that sale, which are negative for a return
+     * @param place its store and day
+     * @param order the first line of the order to which {@link OrderLines} may join other lines; else 0
      */
-    record Entry(List<String> cells, long written, SalesFile.Row row, long counted) {}
+    record Entry(List<String> cells, long written, SalesFile.Row row, long counted, String place, int order) {}
 
     private final Columns columns;
     private final Answers answers;
@@ -39,13 +47,18 @@ final class Survey {
     private final ValueSurvey values;
     private final OrderSurvey orders;
     private final Money.Decimals decimals;
+    /** The store of lines without one, or null. */
+    private final String store;
+
+    private final Map<String, Doubt.Choice> unknownStores = new LinkedHashMap<>();
     private String statedCurrency;
     private int sales;
     private long cents;
 
-    Survey(Columns columns, Answers answers, ValueAnswers meanings, Money.Decimals decimals) {
+    Survey(Columns columns, SalesFile.Hints hints, ValueAnswers meanings, Money.Decimals decimals) {
         this.columns = columns;
-        this.answers = answers;
+        answers = hints.answers();
+        store = hints.store();
         this.decimals = decimals;
         List<Integer> unknown = columns.unknown().stream()
                 .filter(index -> index < MAX_COLUMNS && !columns.isRenamed(index))
@@ -77,36 +90,74 @@ final class Survey {
     }
 
     /** Adds a line that counts. */
-    void addSale(List<String> cells, SalesFile.Row row, BigDecimal amount) {
-        Entry entry = new Entry(cells, written(cells), row, cents(amount));
+    void addSale(Table.Line line, String place, boolean beginsOrder, SalesFile.Row row) {
+        long counted = cents(new BigDecimal(row.amount()));
+        Entry entry =
+                new Entry(line.cells(), written(line.cells()), row, counted, place, beginsOrder ? line.number() : 0);
         sales++;
-        cents += entry.counted();
+        cents += counted;
         amounts.add(entry);
-        values.add(entry, null);
+        values.add(entry, null, false);
         orders.add(entry, true);
     }
 
     /** Adds a line that does not count. */
-    void addOther(List<String> cells, InvalidLine reason) {
-        values.add(new Entry(cells, written(cells), null, 0), reason);
+    void addOther(Table.Line line, String place, boolean beginsOrder, InvalidLine reason) {
+        Entry entry = new Entry(line.cells(), written(line.cells()), null, 0, place, beginsOrder ? line.number() : 0);
+        values.add(entry, reason, false);
+        if (OrderLines.ABOUT_REFUNDS.contains(reason.reason())) {
+            orders.add(entry, true);
+        }
+        String name = Answers.shown(columns.text(Field.STORE, line.cells()));
+        if (reason.reason().equals("unknown-store") || reason.reason().equals("ambiguous-store")) {
+            addUnknownStore(name, amount(entry.written()));
+        }
+    }
+
+    private void addUnknownStore(String name, BigDecimal amount) {
+        if (!name.isEmpty() && (unknownStores.size() < MAX_STORES || unknownStores.containsKey(name))) {
+            unknownStores.merge(
+                    name,
+                    new Doubt.Choice(name, 1, amount, List.of()),
+                    (old, one) ->
+                            new Doubt.Choice(name, old.lines() + 1, old.sum().add(amount), List.of()));
+        }
+    }
+
+    /**
+     * Adds a further line of an order.
+     *
+     * @param left what {@link OrderLines} found to be left of the order; null if that is its total
+     * @param cause why this line makes its order unclear, or null
+     */
+    void addFurtherItem(Table.Line line, int first, Long left, InvalidLine cause) {
+        long written = written(line.cells());
+        if (left == null || left > 0 || cause != null) {
+            long counted = cause != null ? 0 : left == null ? written : left;
+            values.add(new Entry(line.cells(), written, null, counted, "", first), cause, true);
+        }
     }
 
     /** Adds a line that is refused, because its amount may be that of the whole order again. */
-    void addRepeatedOrder(List<String> cells, SalesFile.Row row) {
-        orders.add(new Entry(cells, written(cells), row, cents(new BigDecimal(row.amount()))), false);
+    void addRepeatedOrder(Table.Line line, String place) {
+        orders.add(new Entry(line.cells(), written(line.cells()), null, 0, place, 0), false);
     }
 
     private long written(List<String> cells) {
         return cents(columns.amount(cells, decimals).orElse(BigDecimal.ZERO));
     }
 
-    /** Returns the doubt about the column with the amounts. */
-    Optional<Doubt> amountDoubt() {
-        return amounts.doubt();
+    AmountSurvey amounts() {
+        return amounts;
     }
 
-    List<Doubt> doubts() {
-        List<Doubt> found = new ArrayList<>(amounts.doubt().stream().toList());
+    /** Returns the sum of the sales. */
+    BigDecimal total() {
+        return amount(cents);
+    }
+
+    List<Doubt> doubts(AnswerTrials trials) throws IOException {
+        List<Doubt> found = new ArrayList<>(amounts.doubt(trials).stream().toList());
         if (statedCurrency != null && sales > 0 && !columns.has(Field.CURRENCY)) {
             Doubt.Choice all =
                     new Doubt.Choice(statedCurrency, sales, amount(cents), List.of("currency=" + statedCurrency));
@@ -114,8 +165,43 @@ final class Survey {
         }
         found.addAll(values.doubts());
         if (!answers.coversOrders()) {
-            orders.doubt(amounts.hasOtherColumns()).ifPresent(found::add);
+            orders.doubt(amounts.hasOtherColumns(), trials).ifPresent(found::add);
         }
+        storeDoubt(trials).ifPresent(found::add);
+        return found;
+    }
+
+    /** Offers the store of lines without one for each name that the servers lack, with the sales that this would add. */
+    Optional<Doubt> storeDoubt(AnswerTrials trials) throws IOException {
+        List<Doubt.Choice> choices = new ArrayList<>();
+        for (Doubt.Choice lines : unknownStores.values()) {
+            var answer = new AnswerTrials.Candidate(lines.text(), "store-name=" + lines.text() + "=" + store);
+            List<Doubt.Choice> after = store == null ? List.of() : trials.run(List.of(answer));
+            choices.add(after.stream()
+                    .filter(all -> all.lines() > sales)
+                    .map(all -> answer.with(all.lines() - sales, all.sum().subtract(total())))
+                    .findFirst()
+                    .orElse(lines));
+        }
+        return choices.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Doubt(
+                        Doubt.Kind.STORE,
+                        columns.label(columns.indexes(Field.STORE).get(0)),
+                        false,
+                        choices));
+    }
+
+    /** Returns the answers that give the expected sum, and the unused columns whose sum is the difference. */
+    List<Doubt.Choice> explain(BigDecimal expected, AnswerTrials trials) throws IOException {
+        long excess = cents - cents(expected);
+        List<Doubt.Choice> found = new ArrayList<>(trials.run(values.answersThatRemove(excess)));
+        found.addAll(trials.run(orders.answers()));
+        found.addAll(trials.run(amounts.candidates()));
+        found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
+        amounts.unused().stream()
+                .filter(column -> Math.abs(cents(column.sum())) == Math.abs(excess))
+                .forEach(found::add);
         return found;
     }
 

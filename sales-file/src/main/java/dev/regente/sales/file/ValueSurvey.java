@@ -37,6 +37,8 @@ final class ValueSurvey {
     private static final Pattern NO_REFUND =
             Pattern.compile("\\b(prazo|policy|politica|ate|until|fees?|taxas?|aceita|permite)\\b");
 
+    private static final Pattern PAYING = Pattern.compile("\\b(pag|pgto|pay|paid|financ)");
+    private static final Pattern SHIPPING = Pattern.compile(EntryKinds.SHIPPING);
     /** The reasons of bad lines that a meaning for a value resolves. */
     private static final Set<String> ANSWERABLE = Set.of("unclear-kind", "no-sale", "bad-voided-word", "instalment");
 
@@ -46,6 +48,8 @@ final class ValueSurvey {
         STATUSES,
         REFUNDS,
         CURRENCIES,
+        /** The way or the fact of payment, of which only a value that says "not yet" matters. */
+        PAYMENTS,
         UNKNOWN,
         /** Names of goods, or, in a statement of an account, kinds of entries. */
         DESCRIPTIONS,
@@ -74,6 +78,8 @@ final class ValueSurvey {
         /** Bad lines that name this value as their cause. */
         private int refused;
 
+        private long refusedSum;
+
         Lines(String text) {
             this.text = text;
         }
@@ -97,6 +103,9 @@ final class ValueSurvey {
     private final ValueAnswers meanings;
     private final String currency;
     private final Map<Integer, Column> surveyed = new TreeMap<>();
+    /** The values that each order has been counted for. */
+    private final HashTable orderValues = new HashTable();
+
     private int sales;
 
     ValueSurvey(Columns columns, List<Integer> unknown, ValueAnswers meanings, String currency) {
@@ -107,6 +116,8 @@ final class ValueSurvey {
         columns.indexes(Field.STATUS)
                 .forEach(index -> survey(index, isAboutRefunds(index) ? Topic.REFUNDS : Topic.STATUSES));
         columns.indexes(Field.PRODUCT).forEach(index -> survey(index, Topic.DESCRIPTIONS));
+        columns.indexes(Field.PAID).forEach(index -> survey(index, Topic.PAYMENTS));
+        columns.indexes(Field.PAYMENT).forEach(index -> survey(index, Topic.PAYMENTS));
         columns.indexes(Field.KIND).forEach(index -> survey(index, Topic.KINDS));
         columns.indexes(Field.CURRENCY).forEach(index -> survey(index, Topic.CURRENCIES));
     }
@@ -121,15 +132,18 @@ final class ValueSurvey {
                 && !NO_REFUND.matcher(name).find();
     }
 
-    /** @param reason why the line does not count; null if it does */
-    void add(Survey.Entry entry, InvalidLine reason) {
+    /**
+     * @param reason why the line does not count; null if it does
+     * @param isFurther whether it is a further line of an order, of which only new statuses, kinds and remarks on refunds count
+     */
+    void add(Survey.Entry entry, InvalidLine reason, boolean isFurther) {
         sales += reason == null ? 1 : 0;
         int cause =
                 reason != null && ANSWERABLE.contains(reason.reason()) ? columnOf(reason.value(), entry.cells()) : -1;
         if (cause >= 0 && !surveyed.containsKey(cause)) {
             survey(cause, Topic.OTHER);
         }
-        boolean isBare = entry.counted() < 0 && !isExplained(entry);
+        boolean isBare = entry.counted() < 0 && !isFurther && !isExplained(entry);
         for (Column column : surveyed.values()) {
             boolean isOfInterest =
                     switch (column.topic) {
@@ -141,7 +155,16 @@ final class ValueSurvey {
             if (!isOfInterest && column.index != cause) {
                 continue;
             }
-            Lines lines = lines(column, Columns.cell(entry.cells(), column.index), column.index == cause);
+            String text = Columns.cell(entry.cells(), column.index);
+            boolean isAboutOrder = column.topic.isNamed() || column.topic == Topic.REFUNDS || column.index == cause;
+            boolean isNew = !isAboutOrder
+                    || entry.order() == 0
+                    || text.isEmpty()
+                    || orderValues.putIfAbsent(entry.order() + "\n" + column.index + "\n" + text, 1) == 0;
+            if (isFurther && !(isAboutOrder && isNew && !text.isEmpty())) {
+                continue;
+            }
+            Lines lines = lines(column, text, column.index == cause);
             if (lines != null) {
                 lines.all++;
                 lines.sum += reason == null ? entry.counted() : entry.written();
@@ -152,6 +175,7 @@ final class ValueSurvey {
                 lines.bareNegative += isBare ? 1 : 0;
                 lines.voided += reason != null && reason.reason().equals(EntryKinds.VOIDED) ? 1 : 0;
                 lines.refused += column.index == cause ? 1 : 0;
+                lines.refusedSum += column.index == cause ? entry.written() : 0;
             }
         }
     }
@@ -213,7 +237,9 @@ final class ValueSurvey {
         if (hasCurrencies(column, values)) {
             return currencyDoubt(column, values);
         }
-        Predicate<Lines> isSuspect = column.topic == Topic.REFUNDS ? this::mayBeRefund : unknownKinds(column, values);
+        Predicate<Lines> isSuspect = column.topic == Topic.REFUNDS
+                ? this::mayBeRefund
+                : unknownKinds(column, values).or(lines -> isUnpaid(column, lines));
         List<Lines> open = values.stream()
                 .filter(lines -> meanings.meaning(column.index, lines.text) == null)
                 .filter(lines -> lines.refused > 0 || isSuspect.test(lines))
@@ -239,6 +265,36 @@ final class ValueSurvey {
         boolean stops = open.stream()
                 .anyMatch(lines -> isSuspect.test(lines) && (lines.counted > 0 || column.topic == Topic.REFUNDS));
         return Optional.of(new Doubt(Doubt.Kind.VALUES, label, stops, choices));
+    }
+
+    private boolean isUnpaid(Column column, Lines lines) {
+        String heading = columns.name(column.index);
+        boolean isAboutPayment =
+                column.topic.isNamed() || PAYING.matcher(heading).find();
+        return lines.positive > 0
+                && meanings.sense(lines.text) == Sense.PENDING
+                && isAboutPayment
+                && !SHIPPING.matcher(heading).find();
+    }
+
+    /** Returns the answers about single values that would lower the sum by this many cents, if nothing else changes. */
+    List<AnswerTrials.Candidate> answersThatRemove(long cents) {
+        List<AnswerTrials.Candidate> found = new ArrayList<>();
+        for (Column column : surveyed.values()) {
+            String label = columns.label(column.index);
+            for (Lines lines : column.values.values()) {
+                String value = Answers.shown(lines.text);
+                Meaning meaning = lines.countedSum == cents
+                        ? Meaning.SKIP
+                        : lines.countedSum + Math.abs(lines.sum) == cents
+                                ? Meaning.RETURN
+                                : lines.countedSum - Math.abs(lines.sum) == cents ? Meaning.SALE : null;
+                if (meaning != null && !value.isEmpty() && Character.isLetter(value.charAt(0))) {
+                    found.add(new AnswerTrials.Candidate(label + ": " + value, meaning.answer(label, value)));
+                }
+            }
+        }
+        return found;
     }
 
     /** In a column about refunds, any text may mean one, and "cancelled" may mean that there was none. */
@@ -272,6 +328,7 @@ final class ValueSurvey {
                         || any(values, Sense.OTHER_ENTRY)
                         || any(values, Sense.SALE_OR_EXPENSE)
                         || any(values, Sense.PROGRESS)
+                        || any(values, Sense.PENDING)
                 : values.stream().anyMatch(lines -> Sense.isKindOfEntry(lines.text));
         boolean hasKnown = hasKinds || column.isStatement;
         boolean showsSign = column.topic == Topic.KINDS
@@ -283,7 +340,7 @@ final class ValueSurvey {
                 return false;
             }
             return switch (meanings.sense(lines.text)) {
-                case NOTHING, SALE, PROGRESS, PAYMENT -> false;
+                case NOTHING, SALE, PROGRESS, PENDING, PAYMENT -> false;
                 case RECEIVED -> hasSales && hasKinds;
                 // known words, which the lists do not apply to every column
                 case BACK -> hasKnown && lines.whole > 0;
@@ -350,8 +407,13 @@ final class ValueSurvey {
         return isOpen ? Optional.of(new Doubt(Doubt.Kind.CURRENCY, label, stops, choices)) : Optional.empty();
     }
 
+    /** Lines that are left out for another reason are no part of what an answer decides. */
     private static Doubt.Choice choice(Lines lines, List<String> answers) {
-        return new Doubt.Choice(Answers.shown(lines.text), lines.all, Survey.amount(lines.sum), answers);
+        int open = lines.counted + lines.refused;
+        return open > 0
+                ? new Doubt.Choice(
+                        Answers.shown(lines.text), open, Survey.amount(lines.countedSum + lines.refusedSum), answers)
+                : new Doubt.Choice(Answers.shown(lines.text), lines.all, Survey.amount(lines.sum), answers);
     }
 
     /** Returns the sums of the sales by value, for the first columns of few values that are not all known. */

@@ -30,6 +30,7 @@ public final class Answers {
     private static final int MAX_ANSWERS = 500;
     private static final int MAX_LENGTH = 100;
     private static final String IGNORE = "ignore";
+    private static final String UNIT_PRICE = "unit-price";
     private static final String ORDERS = "orders";
     private static final Pattern GAPS = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}]+");
 
@@ -45,13 +46,19 @@ public final class Answers {
         }
     }
 
-    /** @param role null for a column to ignore */
-    record Column(String label, Field role) {}
+    /**
+     * @param role null for a column to ignore
+     * @param isUnitPrice whether the amount of a line is this column times its quantity
+     */
+    record Column(String label, Field role, boolean isUnitPrice) {}
+
+    /** The store that a name in the file means. */
+    private record StoreName(String name, String store) {}
 
     /** The meaning of a value in a column. */
     public record Value(String column, String value, Meaning meaning) {}
 
-    /** @param content a {@link Column}, a {@link Value}, or the argument of any other answer */
+    /** @param content a {@link Column}, a {@link Value}, a {@link StoreName}, or the argument of any other answer */
     private record Answer(String text, Object content) {}
 
     private final Map<String, Answer> byQuestion;
@@ -82,16 +89,23 @@ public final class Answers {
         switch (parts[0]) {
             case "column" -> {
                 require(parts.length == 3, text, "ROLE=COLUMN, as in amount=Gross");
-                Field role = role(parts[1]);
+                boolean isUnitPrice = parts[1].equals(UNIT_PRICE);
+                Field role = isUnitPrice ? Field.AMOUNT : role(parts[1]);
                 if (role != null && !Columns.mayHaveSeveral(role)) {
                     all.values().removeIf(old -> old.content() instanceof Column column && column.role() == role);
                 }
-                all.put("column " + key(parts[2]), new Answer(text, new Column(parts[2], role)));
+                all.put("column " + key(parts[2]), new Answer(text, new Column(parts[2], role, isUnitPrice)));
             }
             case "sale", "return", "skip" -> {
                 require(parts.length == 3, text, "COLUMN=VALUE, as in Type=Transfer");
                 Value value = new Value(parts[1], key(parts[2]), Meaning.valueOf(parts[0].toUpperCase(Locale.ROOT)));
                 all.put("value " + key(parts[1]) + "=" + value.value(), new Answer(text, value));
+            }
+            case "store-name" -> {
+                int equals = argument.lastIndexOf('=');
+                require(equals > 0, text, "NAME=ID: the name in the file, and the id of the store");
+                StoreName store = new StoreName(key(argument.substring(0, equals)), argument.substring(equals + 1));
+                all.put("store " + store.name(), new Answer(text, store));
             }
             case "once-per" -> {
                 require(!argument.isBlank(), text, "the column with the numbers of orders");
@@ -124,8 +138,8 @@ public final class Answers {
             return null;
         }
         String roles = Arrays.stream(Field.values()).map(Answers::word).collect(Collectors.joining(", "));
-        throw new IllegalArgumentException(
-                "'" + shown(name) + "' is no role of a column; give one of " + roles + ", " + IGNORE);
+        throw new IllegalArgumentException("'" + shown(name) + "' is no role of a column; give one of " + roles + ", "
+                + UNIT_PRICE + ", " + IGNORE);
     }
 
     private static String word(Field role) {
@@ -135,6 +149,17 @@ public final class Answers {
     /** Returns the answer that gives a column a role; null as the role ignores the column. */
     public static String column(Field role, String label) {
         return "column=" + word(role) + "=" + label;
+    }
+
+    /** Returns the answer that the amount of a line is this column times its quantity. */
+    public static String unitPrice(String label) {
+        return "column=" + UNIT_PRICE + "=" + label;
+    }
+
+    /** Returns the store that the user gave for a name in the file, or else that name. */
+    public String store(String name) {
+        Answer answer = byQuestion.get("store " + key(name));
+        return answer == null ? name : ((StoreName) answer.content()).store();
     }
 
     /** Returns a heading or value as messages and answers write it: one short line. */

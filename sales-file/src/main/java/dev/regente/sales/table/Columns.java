@@ -45,6 +45,9 @@ public final class Columns {
     private final boolean instalmentAmounts;
     private final boolean amountsInCents;
     private final boolean mayHaveOrderTotals;
+    /** The column by which the amounts are multiplied; -1 if they are no unit prices. */
+    private final int factor;
+
     private final boolean[] partsOfId;
 
     /** The roles that the user gave, by column; null as a role ignores the column. */
@@ -93,6 +96,11 @@ public final class Columns {
                 && names.stream()
                         .noneMatch(name -> Headings.QUANTITIES.contains(name)
                                 || Headings.ITEM_WORD.matcher(name).matches());
+        boolean hasUnitPrices = answers.stream().anyMatch(Answers.Column::isUnitPrice);
+        factor = hasUnitPrices ? Headings.quantities(names) : -1;
+        if (hasUnitPrices && factor < 0) {
+            refuse(new UnusableFile("file-quantity"), false);
+        }
         partsOfId = new boolean[header.size()];
         Field.OF_IDS.stream().filter(field -> ranks.get(field) < 2).forEach(field -> indexes.get(field)
                 .forEach(index -> partsOfId[index] = true));
@@ -233,12 +241,15 @@ public final class Columns {
                 names.get(indexes.get(Field.AMOUNT).get(0)));
     }
 
-    /** Returns a key of the order and amount of a line if the amount is, or may be, that of the whole order, else an empty text. */
-    public String orderKey(List<String> cells) {
-        String number = text(Field.ORDER, cells);
-        return number.isEmpty() || !(hasOrderTotals() || mayHaveOrderTotals)
-                ? ""
-                : number + '\n' + text(Field.AMOUNT, cells);
+    /** Whether nothing in the headings speaks against that. */
+    public boolean mayHaveOrderTotals() {
+        return mayHaveOrderTotals;
+    }
+
+    /** Whether the amounts are totals, of an item or of an order. */
+    public boolean hasTotals() {
+        return hasOrderTotals()
+                || names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\b(total|order|pedido)\\b.*");
     }
 
     /** Whether a line repeats the headings of this table, as in joined files and on printed pages. */
@@ -318,7 +329,22 @@ public final class Columns {
         return Money.parse(written, decimals)
                 .map(amount -> amountsInCents && isWhole
                         ? amount.movePointLeft(2).setScale(2, RoundingMode.UNNECESSARY)
-                        : amount);
+                        : amount)
+                .flatMap(amount -> factor < 0
+                        ? Optional.of(amount)
+                        : Money.quantity(cell(cells, factor), decimals)
+                                .map(quantity -> amount.multiply(amount.signum() < 0 ? quantity.abs() : quantity)
+                                        .setScale(2, RoundingMode.HALF_UP)));
+    }
+
+    /** Whether the amount of a line is its price times its quantity. */
+    public boolean hasUnitPrices() {
+        return factor >= 0;
+    }
+
+    /** Returns all headings as {@link #name} does. */
+    public List<String> names() {
+        return names;
     }
 
     /** Whether the amounts are what is left after returns and fees. */
@@ -328,7 +354,7 @@ public final class Columns {
 
     /** Whether the heading of this column says that its amounts are prices of single items. */
     public boolean isPrice(int index) {
-        return Headings.ITEM_WORD.matcher(names.get(index)).matches();
+        return Headings.isPrice(names.get(index));
     }
 
     /** Whether this column has quantities. */
@@ -349,13 +375,6 @@ public final class Columns {
     /** Returns the indexes of the columns without a known role, except those that the user said to ignore. */
     public List<Integer> unknown() {
         return unknown;
-    }
-
-    /** Returns those of {@link #unknown} with sums, such as fees or discounts, that may or may not be part of the amount. */
-    public List<Integer> otherSums() {
-        return unknown.stream()
-                .filter(index -> Headings.OTHER_SUM.matcher(names.get(index)).matches())
-                .toList();
     }
 
     /** Returns the number of columns, without empty ones at the end. */

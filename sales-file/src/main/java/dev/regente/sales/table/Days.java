@@ -52,18 +52,19 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
             "dec dez dic");
 
     private static final String WEEKDAY =
-            "(?:(?:dom|seg|ter|qua|qui|sex|sab|sun|mon|tue|wed|thu|fri|sat)[a-z]*(?:-feira)?"
+            "(?:(?:dom|seg|ter|qua|qui|sex|sab|lun|martes|mie|jue|vie|sun|mon|tue|wed|thu|fri|sat)[a-z]*(?:-feira)?"
                     + "|(?:mo|di|mi|do|fr|sa|so)(?![a-z])|(?:diens|donners|frei|sams|sonn)tag|mittwoch)";
     private static final Pattern WEEKDAY_AROUND =
             Pattern.compile("^" + WEEKDAY + "[.,]*\\s+|\\s*[(,]?" + WEEKDAY + "[.)]*$");
 
     /** The time and time zone that may follow a date. With a zone other than UTC, such as PST or -04:00, the date stays as written. */
     private static final Pattern TIME = Pattern.compile(
-            "(?:(?<=\\d)t|[\\s,]+(?:as\\s+|at\\s+|-\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+min)?(?:\\s*+([ap])\\.?m\\.?)?"
+            "(?:(?<=\\d)t|[\\s,]+(?:(?:as|at|a las?|um|-)\\s+)?)(\\d{1,2})[:h](\\d{2})?(?::(\\d{2})(?:[.,]\\d+)?)?(?:\\s*+(?:min|horas?|hr?s?|uhr)\\b\\.?)?"
+                    + "(?:\\s*+([ap])\\.?\\s?m\\.?)?"
                     + "\\s*+(?:(z|utc|gmt|[+-]00:?00)|[a-z]{2,3}t)?([+-]\\d{2}(?::?\\d{2})?)?(?:\\s*[(\\[].*)?$");
 
     private static final Pattern UNZONED =
-            Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?m\\.?)?");
+            Pattern.compile("(?i).*\\d[\\sT]+\\d{1,2}:\\d{2}(:\\d{2}([.,]\\d+)?)?(\\s*[ap]\\.?\\s?m\\.?)?");
 
     private static final Pattern YEAR_FIRST = Pattern.compile("(\\d{4})([-/. ])(\\d{1,2})\\2(\\d{1,2})");
     private static final Pattern YEAR_LAST =
@@ -72,9 +73,9 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
     private static final Pattern DIGITS_YEAR_FIRST = Pattern.compile("((?:19|20)\\d{2})(\\d{2})(\\d{2})");
     private static final String SEPARATOR = "(?:del?|of|[-/.,\\s])+";
     private static final Pattern NAMED = Pattern.compile(
-            "(\\d{1,2})(?:o|a|st|nd|rd|th)?" + SEPARATOR + "([a-z]{3,10})\\.?" + SEPARATOR + "(\\d{4}|\\d{2})");
+            "(\\d{1,2})(?:o|a|st|nd|rd|th)?(?:" + SEPARATOR + ")?([a-z]{3,10})(?:" + SEPARATOR + ")?(\\d{4}|\\d{2})");
     private static final Pattern NAMED_FIRST =
-            Pattern.compile("([a-z]{3,10})\\.?[\\s-]+(\\d{1,2})(?:st|nd|rd|th)?[,\\s-]+(\\d{4})");
+            Pattern.compile("([a-z]{3,10})[\\s./-]+(\\d{1,2})(?:st|nd|rd|th)?" + SEPARATOR + "(\\d{4}|\\d{2})");
     private static final Pattern NAMED_LAST = Pattern.compile("(\\d{4})[-/ ]([a-z]{3,10})[-/ ](\\d{1,2})");
 
     /** Parses a date. Returns empty for any other text, for dates that do not exist, and for a date without its year. */

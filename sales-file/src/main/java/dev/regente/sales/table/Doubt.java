@@ -20,7 +20,11 @@ public record Doubt(Kind kind, String column, boolean stops, List<Choice> choice
         /** Whether an amount that repeats under one order number counts once; the choices are "once" and "each". */
         ORDER,
         /** Whether amounts are in another currency; each choice is a currency. */
-        CURRENCY;
+        CURRENCY,
+        /** Which stores the names mean that the servers lack; each choice is a name. */
+        STORE,
+        /** What explains that the sum is not the expected one; a choice with an answer gives that sum, one without is an unused column. */
+        TOTAL;
 
         /** Returns the name for programs and for the keys of messages. */
         public String word() {

@@ -71,7 +71,7 @@ public abstract class FileContent {
     /** Call this only after {@link WorkbookCheck}: the library allocates whatever a workbook asks for. */
     abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
 
-    Limits limits() {
+    public Limits limits() {
         return limits;
     }
 }

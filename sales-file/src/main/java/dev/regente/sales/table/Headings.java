@@ -1,5 +1,6 @@
 package dev.regente.sales.table;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -7,7 +8,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What headings say about a table, beyond the roles in {@link Field}. The patterns are for {@link #normalize}d headings. */
-final class Headings {
+public final class Headings {
     static final Set<String> QUANTITIES = Set.of(
             "quantidade", "qtd", "qtde", "quant", "quantity", "qty", "unidades", "cantidad", "cant", "menge", "anzahl");
 
@@ -27,7 +28,7 @@ final class Headings {
     static final Set<String> PRICES = Set.of("preco", "price", "preis");
 
     /** Headings of sums that may or may not be part of the amount. */
-    static final Pattern OTHER_SUM = Pattern.compile(
+    public static final Pattern OTHER_SUM = Pattern.compile(
             ".*\\b(taxas?|tarifas?|fees?|tips?|gorjetas?|tax|taxes|vat|iva|"
                     + "impostos?|descontos?|discounts?|acrescimos?|juros|multa|frete|shipping|comissao|commission|servico|surcharge|"
                     + "net|liquido|refund\\w*|reembols\\w*|estorn\\w*|devolvid\\w*|devoluc\\w*|trocas?|cashback|trinkgeld|rabatt)\\b.*");
@@ -49,9 +50,23 @@ final class Headings {
     private Headings() {}
 
     /** Returns a heading without case, accents, currency and punctuation: {@code Valor (R$)} and {@code VALOR:} are {@code valor}. */
-    static String normalize(String name) {
+    public static String normalize(String name) {
         String plain = REAIS.matcher(TextNormalizer.normalize(name)).replaceAll(" ");
         return PUNCTUATION.matcher(plain).replaceAll(" ").strip();
+    }
+
+    /** Whether a normalized heading says that its amounts are prices of single items. */
+    public static boolean isPrice(String name) {
+        return ITEM_WORD.matcher(name).matches();
+    }
+
+    /** Returns the column by which a unit price is multiplied, such as {@code Qty} or {@code Quantidade comprada}; -1 if there is none. */
+    public static int quantities(List<String> names) {
+        return IntStream.range(0, names.size())
+                .boxed()
+                .filter(i -> Stream.of(names.get(i).split(" ")).anyMatch(QUANTITIES::contains))
+                .min(Comparator.comparingInt(i -> names.get(i).length()))
+                .orElse(-1);
     }
 
     /** Returns the columns of money in and money out; empty unless there is one of each. */

@@ -69,6 +69,14 @@ public final class Money {
                 : parseDigits(parts.group(3), decimals).map(value -> minuses == 1 ? value.negate() : value);
     }
 
+    /** Parses a number of pieces, or a weight with three decimals. Returns empty if it is unclear whether those are thousands. */
+    static Optional<BigDecimal> quantity(String written, Decimals decimals) {
+        char separator = decimals == Decimals.COMMA ? ',' : '.';
+        boolean isWeight = written.matches("-?0[.,]\\d{3}")
+                || (decimals != Decimals.UNKNOWN && written.matches("-?\\d{1,3}[" + separator + "]\\d{3}"));
+        return isWeight ? Optional.of(new BigDecimal(written.replace(',', '.'))) : parse(written, decimals);
+    }
+
     /** Returns the cents of an amount like 1234 or 1234,50, as nearly all in files are; -1 for any other text. */
     private static long simpleCents(String text) {
         int length = text.length();

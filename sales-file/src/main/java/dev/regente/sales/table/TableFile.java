@@ -12,12 +12,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A file with a table. The constructor detects its format and finds the headings; then the table can be opened any number of times. */
 public final class TableFile {
     private static final char[] SEPARATORS = {';', '\t', ',', '|'};
     private static final int MAX_HEADER_LINES = 50;
+    /** Words in the title or the headings of a block of totals. */
+    private static final Pattern TOTALS = Pattern.compile(
+            "\\b(totaliz|totais|totals|totales|resum|summary|overview|(quantidade|qtde?|n\\w*)\\W+(de|of) (vendas|transac|sales))");
 
     private final FileContent content;
     private final Map<String, String> renamed;
@@ -31,6 +35,7 @@ public final class TableFile {
     private Columns columns;
     private String headerText;
     private int headerLine;
+    private int summaryLine;
     private boolean uses1904Dates;
     private boolean hasByteOrderMark;
 
@@ -128,6 +133,9 @@ public final class TableFile {
     /** Searches for the headings. Without success, returns the line that was most likely meant as headings. */
     private Optional<List<String>> findHeader(Table opened) throws IOException {
         List<String> closest = null;
+        Table.Line header = null;
+        boolean isSummary = false;
+        int rows = 0;
         try (Table table = opened) {
             uses1904Dates = table instanceof SheetTable workbook && workbook.uses1904Dates();
             int seen = 0;
@@ -139,18 +147,40 @@ public final class TableFile {
                 if (seen == 1 && "line-open-quote".equals(line.fault())) {
                     throw new UnusableFile("file-quote", String.valueOf(line.number()));
                 }
-                if (isHeader(line.cells())) {
-                    columns = columns(line.cells());
-                    headerText = line.text();
-                    headerLine = line.number();
-                    return Optional.empty();
+                boolean namesTotals =
+                        TOTALS.matcher(TextNormalizer.normalize(line.text())).find();
+                if (header == null ? isHeader(line.cells()) : isDetailHeader(line.cells(), header.cells())) {
+                    summaryLine = header == null ? 0 : header.number();
+                    header = line;
+                    isSummary |= namesTotals;
+                    if (summaryLine > 0 || (!isSummary && Headings.hasHeading(Field.DATE, line.cells()))) {
+                        break;
+                    }
+                } else if (header == null) {
+                    isSummary = namesTotals;
+                } else if (!isSummary && TextNormalizer.hasDigit(line.text(), '0') && ++rows > 1) {
+                    break; // without a title that says so, only a single line passes for totals
                 }
                 closest = line.fault() == null && (closest == null || words(line.cells()) > words(closest))
                         ? line.cells()
                         : closest;
             }
         }
-        return Optional.ofNullable(closest);
+        if (header == null) {
+            return Optional.ofNullable(closest);
+        }
+        columns = columns(header.cells());
+        headerText = header.text();
+        headerLine = header.number();
+        return Optional.empty();
+    }
+
+    /** Whether these headings begin the table of single sales, below a block of totals: it has dates, and more columns. */
+    private boolean isDetailHeader(List<String> cells, List<String> above) {
+        return words(cells) > words(above)
+                && cells.stream().noneMatch(cell -> cell.matches("[\\d\\W]*\\d[\\d\\W]*"))
+                && Headings.hasHeading(Field.DATE, cells)
+                && isHeader(cells);
     }
 
     private static long words(List<String> cells) {
@@ -243,7 +273,7 @@ public final class TableFile {
     private static String listed(List<String> header) {
         String found = String.join(
                 ", ", header.stream().filter(name -> !name.isEmpty()).toList());
-        return found.length() > 100 ? found.substring(0, 100) + "..." : found;
+        return found.length() > 500 ? found.substring(0, 500) + "..." : found;
     }
 
     /** Opens the whole table, including all lines above the headings. */
@@ -274,6 +304,11 @@ public final class TableFile {
 
     public int headerLine() {
         return headerLine;
+    }
+
+    /** Returns the line with the headings of a block of totals above the table; 0 if there is none. */
+    public int summaryLine() {
+        return summaryLine;
     }
 
     /** Returns the encoding if it is a guess, which may be wrong. */

@@ -6,12 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.UnusableFile;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -99,6 +102,62 @@ class ExportsTest {
                 .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(
                                 sums(e.doubts().get(0).choices()))
                         .containsExactly("Valor bruto 2 30.00", "Valor líquido 2 27.00"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Qtd;Preço/2;30,00/1;5,00             | Preço 2 35.00, Preço × Qtd 2 65.00
+            Qty;Unit price/2;30,00               | Unit price 1 30.00, Unit price × Qty 1 60.00
+            Sales number;Price (Gross)/101;14,00 | Price (Gross) 1 14.00
+            Valor bruto;Valor líquido/;9,00      | Valor líquido 1 9.00
+            """)
+    void unknownAmountIsAskedWithTheSumOfEachReading(String text, String choices) {
+        assertThatThrownBy(() -> Upload.check(file(text), List.of()))
+                .isInstanceOfSatisfying(
+                        UnusableFile.class,
+                        e -> assertThat(sums(e.doubts().get(0).choices())).containsExactly(choices.split(", ")));
+    }
+
+    @Test
+    void unknownStoreIsOfferedTheGivenOne() throws Exception {
+        Upload upload = Upload.check(file("Store;Gross sales;Net sales/Bakery;6,00;6,00/sul;1,00;1,00"), List.of());
+
+        assertThat(sums(upload.file().doubts().get(0).choices())).containsExactly("Bakery 1 6.00");
+        assertThat(upload.offeredAnswers()).containsExactly("store-name=Bakery=centro");
+    }
+
+    @Test
+    void unusedColumnsOfMoneyAreNamedWithTheirSums() throws Exception {
+        Upload upload = Upload.check(
+                file("Subtotal;Shipping;Order Total;Adjusted Order Total/40,00;5;45,00;0,00/30,00;5;35,00;15,00"),
+                List.of());
+
+        assertThat(upload.result()).isEqualTo("2 sales, 80.00");
+        assertThat(upload.summary().notes())
+                .filteredOn(note -> note.word().equals("unused"))
+                .map(note -> note.arguments().toString())
+                .containsExactlyInAnyOrder("[Subtotal, 70.00]", "[Shipping, 10.00]", "[Adjusted Order Total, 15.00]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            70.00 | Subtotal [column=amount=Subtotal], Frete []
+            45.00 | Canal: Feira [skip=Canal=Feira]
+            10.00 | Canal: Feira [return=Canal=Feira], Frete [column=amount=Frete], Subtotal []
+            79.99 | ''
+            """)
+    void otherTotalIsRefusedWithWhatExplainsIt(BigDecimal expected, String causes) throws Exception {
+        SalesFile sales = Upload.check(
+                        file("Canal;Subtotal;Frete;Total/Site;40,00;5,00;45,00/Feira;30,00;5,00;35,00"), List.of())
+                .file();
+
+        sales.requireTotal(new BigDecimal("80"));
+        assertThatThrownBy(() -> sales.requireTotal(expected))
+                .isInstanceOfSatisfying(UnusableFile.class, e -> assertThat(e.doubts().stream()
+                                .flatMap(doubt -> doubt.choices().stream())
+                                .map(choice -> choice.text() + " " + choice.answers())
+                                .collect(Collectors.joining(", ")))
+                        .isEqualTo(causes));
     }
 
     @Test

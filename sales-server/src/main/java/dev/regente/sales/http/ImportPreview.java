@@ -10,6 +10,7 @@ import dev.regente.sales.http.ImportRoutes.Found;
 import dev.regente.sales.http.ImportRoutes.Question;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.Field;
 import dev.regente.sales.table.Labels;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
@@ -75,7 +76,9 @@ final class ImportPreview {
                     .put(
                             "role",
                             columns.field(i)
-                                    .map(field -> field.name().toLowerCase(Locale.ROOT))
+                                    .map(field -> field == Field.AMOUNT && columns.hasUnitPrices()
+                                            ? "unit-price"
+                                            : field.name().toLowerCase(Locale.ROOT))
                                     .orElse(""));
         }
         found.file().sheets().forEach(answer.putArray("sheets")::add);

@@ -13,8 +13,10 @@ import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Days;
 import dev.regente.sales.table.FileContent;
 import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.Money;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
@@ -59,16 +61,17 @@ final class ImportRoutes {
     }
 
     /** What the user says about a file. */
-    record Question(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds) {}
+    record Question(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
 
     /** A file and what was found in it. */
     record Found(Catalog catalog, SalesFile file, FileSummary summary) {}
 
     /**
-     * {@code POST /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=} with the file as body.
+     * {@code POST /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with the file as body.
      * {@code columns} is a JSON object with other names for headings, and an empty name for a column to ignore.
      * {@code answers} is a JSON array of {@link Answers}.
      * {@code ids=same} says that an id of the file means the same sale as in other files.
+     * {@code total} is the sum that the file must have.
      */
     CompletionStage<Reply> preview(Exchange exchange) {
         Question question = question(Query.of(
@@ -83,7 +86,8 @@ final class ImportRoutes {
                 "columns",
                 "answers",
                 "alike",
-                "ids"));
+                "ids",
+                "total"));
         CompletionStage<Reader> reader = api.read(exchange, ImportRoutes::reader);
         // at once, so that no file waits in memory
         if (!readers.tryAcquire()) {
@@ -179,10 +183,16 @@ final class ImportRoutes {
                             answers),
                     Texts.optional("file", query.optional("file").orElse(""), Texts.MAX_NAME),
                     query.optional("alike").filter("true"::equals).isPresent(),
-                    query.optional("ids").filter("same"::equals).isPresent());
+                    query.optional("ids").filter("same"::equals).isPresent(),
+                    query.optional("total").map(ImportRoutes::total).orElse(null));
         } catch (DateTimeException | IllegalArgumentException e) {
             throw Problem.of(400, "bad-parameter", "the encoding or the time zone is unknown");
         }
+    }
+
+    private static BigDecimal total(String text) {
+        return Money.parse(text, Money.Decimals.UNKNOWN)
+                .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total is an amount like 1234.50"));
     }
 
     private static Days.Order order(String text) {
@@ -213,6 +223,7 @@ final class ImportRoutes {
         SalesFile file = SalesFile.open(content, question.hints(), reader.catalog());
         FileSummary summary = file.check(() -> new FileSummary(services.today(), reader.isManager(), lines -> {}));
         file.requireCertain();
+        file.requireTotal(question.total());
         return new Found(reader.catalog(), file, summary);
     }
 

@@ -12,9 +12,9 @@ import './import-words.js';
 const MAX_BYTES = 4 * 1024 * 1024;
 const MILLIS = 60000;
 const ENCODINGS = ['UTF-8', 'windows-1252', 'IBM850', 'x-MacRoman'];
-const ROLES = ['', 'amount', 'store', 'date', 'seller', 'product', 'note', 'payment', 'customer', 'kind', 'side', 'refunded', 'status', 'paid', 'voided',
+const ROLES = ['', 'amount', 'unit-price', 'store', 'date', 'seller', 'product', 'note', 'payment', 'customer', 'kind', 'side', 'refunded', 'status', 'paid', 'voided',
   'id', 'original', 'order', 'currency'];
-const SINGLE = ['amount', 'store', 'date', 'seller', 'id', 'original'];
+const SINGLE = ['amount', 'unit-price', 'store', 'date', 'seller', 'id', 'original'];
 
 /** The same element for all files, so that it keeps showing the name. Without a value, the same file can be chosen again. */
 const input = make('input', { id: 'import-file', type: 'file', accept: '.csv,.txt,.tsv,.xlsx',
@@ -67,8 +67,9 @@ async function read() {
     if (layout === 'unknown' && headings().length > 0) useSavedAnswers();
   } catch (error) {
     if (own !== reading) return;
-    preview = null;
-    if (error.reason === 'answer-lost') report(say('import.lost'));
+    preview = error.reason === 'bad-amount' ? { unusable: { reason: 'bad-total' } } : null;
+    if (preview) status = '';
+    else if (error.reason === 'answer-lost') report(say('import.lost'));
     else note(error);
   } finally {
     if (own === reading) {
@@ -137,6 +138,7 @@ function setRole(label, role) {
 // ---- recording
 
 async function record() {
+  if (busy) return; // the click has left the field of the total, and the file is being checked against it
   const { batches, left } = preview;
   const token = session()?.token;
   let done = 0;
@@ -229,6 +231,9 @@ function controls() {
     select('store', say('import.store'), places(stores), choices.store, (value) => correct('store', value)),
     isManager() ? select('seller', say('import.seller'), places(sellers), choices.seller, (value) => correct('seller', value)) : null,
     select('order', say('import.order'), [['', say('import.order.auto')], ...order], choices.order, (value) => correct('order', value)),
+    make('div', {}, make('label', { for: 'import-total' }, say('import.total')),
+      make('input', { id: 'import-total', inputmode: 'decimal', autocomplete: 'off', maxlength: 30, disabled: busy, value: choices.total ?? '',
+        onchange: (event) => correct('total', event.target.value.trim()) })),
     sheets.length > 1 ? select('sheet', say('import.sheet'), sheets.map((name) => [name, name]), choices.sheet || sheets[0], (value) => correct('sheet', value)) : null,
     reason.startsWith('file-encoding') || choices.encoding
       ? select('encoding', say('import.encoding'), [['', say('import.encoding.auto')], ...ENCODINGS.map((name) => [name, name])], choices.encoding, (value) => correct('encoding', value))
@@ -261,7 +266,7 @@ function unusable({ reason, values = [], headings: found = [], labels = [] }) {
   const role = (label) => answeredRole(label)?.replace('ignore', '') ?? 'auto';
   const columns = found.map((heading, index) => ({ heading, label: labels[index], role: role(labels[index]) }));
   const doubts = preview.doubts ?? [];
-  return [make('p', { class: 'error', role: 'alert' }, say('import.' + reason, ...values)), ...questions(doubts, busy, addAnswer),
+  return [make('p', { class: 'error', role: 'alert' }, say('import.' + reason, ...(reason === 'file-total' ? values.map((value) => money(value)) : values))), ...questions(doubts, busy, addAnswer),
     reason.startsWith('file-ids-') ? idButtons(reason, values[0], labels[found.indexOf(values[0])]) : null,
     columns.length > 0 ? columnsTable(columns, doubts.length === 0 && reason !== 'file-seller') : null];
 }
@@ -283,7 +288,7 @@ function sum(name, total) {
 }
 
 function noteText({ note: word, values }) {
-  return say('import.note.' + word, ...values.map((value, index) => (word === 'other-total' && index > 0 ? money(value) : value)));
+  return say('import.note.' + word, ...values.map((value, index) => (['other-total', 'unused'].includes(word) && index > 0 ? money(value) : value)));
 }
 
 function badLine({ line, reason, detail, value }) {

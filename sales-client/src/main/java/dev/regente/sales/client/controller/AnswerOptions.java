@@ -11,7 +11,7 @@ final class AnswerOptions {
             names = "--column",
             paramLabel = "ROLE=COLUMN",
             description =
-                    "What a column is, as in amount=Gross. Roles: amount, date, store, seller, product, note, payment,"
+                    "What a column is, as in amount=Gross. Roles: amount, unit-price (times the quantity), date, store, seller, product, note, payment,"
                             + " customer, id, original, order, kind, status, side, paid, voided, refunded, currency, ignore."
                             + " A column is named by its heading, or as #3.")
     private List<String> columns = new ArrayList<>();
@@ -27,6 +27,12 @@ final class AnswerOptions {
 
     @Option(names = "--skip", paramLabel = "COLUMN=VALUE", description = "Lines with this value are left out.")
     private List<String> skipped = new ArrayList<>();
+
+    @Option(
+            names = "--store-name",
+            paramLabel = "NAME=ID",
+            description = "The store that a name in the file means, if the servers know it by another.")
+    private List<String> storeNames = new ArrayList<>();
 
     @Option(
             names = "--once-per",
@@ -74,6 +80,7 @@ final class AnswerOptions {
         sales.forEach(text -> texts.add("sale=" + text));
         returns.forEach(text -> texts.add("return=" + text));
         skipped.forEach(text -> texts.add("skip=" + text));
+        storeNames.forEach(text -> texts.add("store-name=" + text));
         if (oncePer != null || eachLine) {
             texts.add(eachLine ? Answers.EACH_LINE : "once-per=" + oncePer);
         }

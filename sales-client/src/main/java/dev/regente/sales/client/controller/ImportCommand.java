@@ -18,8 +18,10 @@ import dev.regente.sales.file.SafeText;
 import dev.regente.sales.file.SalesFile;
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.Money;
 import dev.regente.sales.table.UnusableFile;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -119,6 +121,14 @@ public final class ImportCommand extends SalesAction.Change {
             description = "The seller of lines that name none (managers).")
     private String seller;
 
+    @Option(
+            names = "--expect-total",
+            paramLabel = "AMOUNT",
+            description =
+                    "The total that the till shows. If the file has another sum, nothing is recorded, and the message"
+                            + " shows which columns or values explain the difference.")
+    private String expectedTotal;
+
     @Mixin
     private AnswerOptions answerOptions = new AnswerOptions();
 
@@ -136,7 +146,13 @@ public final class ImportCommand extends SalesAction.Change {
         Answers given = givenAnswers();
         if (repeated.byId) {
             boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout() || answerOptions.forgetsLayout();
-            if (answered || rejects != null || store != null || seller != null || sheet != null || encoding != null) {
+            if (answered
+                    || expectedTotal != null
+                    || rejects != null
+                    || store != null
+                    || seller != null
+                    || sheet != null
+                    || encoding != null) {
                 throw usageError(
                         "--by-id reads the file as export wrote it: give no option but --dry-run and --skip-bad");
             }
@@ -195,6 +211,11 @@ public final class ImportCommand extends SalesAction.Change {
 
     /** Reads the file for the first time, and compares it with the recorded sales. Asks the user what neither of them shows. */
     private SalesFile check(SalesClient client, Catalog catalog, SalesFile.Hints given) throws SalesException {
+        BigDecimal expected = expectedTotal == null
+                ? null
+                : Money.parse(expectedTotal, Money.Decimals.UNKNOWN)
+                        .orElseThrow(() -> usageError(
+                                "--expect-total is an amount like 1234.50, not " + SafeText.of(expectedTotal)));
         SalesFile.Hints hints = given;
         while (true) {
             ProgressBar bar = bar(0);
@@ -204,6 +225,7 @@ public final class ImportCommand extends SalesAction.Change {
                 summary = sales.check(
                         () -> new FileSummary(today, client.session().manager(), bar::advance));
                 sales.requireCertain();
+                sales.requireTotal(expected);
                 if (answerOptions.savesLayout()) {
                     new ImportLayout(this).save(sales, hints.answers());
                 }
@@ -214,7 +236,7 @@ public final class ImportCommand extends SalesAction.Change {
                 return sales;
             } catch (UnusableFile e) {
                 bar.finish();
-                hints = answer(e, hints);
+                hints = answer(e, hints, catalog);
             } catch (IOException e) {
                 throw SalesException.unusableFile(file, e);
             } finally {
@@ -224,7 +246,7 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     /** Returns the hints with which the file can be read, if the options or the user give them. */
-    private SalesFile.Hints answer(UnusableFile e, SalesFile.Hints hints) throws SalesException {
+    private SalesFile.Hints answer(UnusableFile e, SalesFile.Hints hints, Catalog catalog) throws SalesException {
         Object[] values = e.arguments().toArray();
         switch (e.reason()) {
             case SalesFile.DAYS_UNCLEAR -> {
@@ -250,11 +272,22 @@ public final class ImportCommand extends SalesAction.Change {
                 showBadLines(summary.bad(), summary.badCount());
                 summary = null; // its sums are a guess
             }
+            case SalesFile.OTHER_TOTAL -> {
+                showBadLines(summary.bad(), summary.badCount());
+                if (!options().json()) {
+                    printLine(err(), new ImportView(texts()).summary(name(), summary, catalog, List.of()));
+                }
+            }
             default -> {}
         }
         showDoubts(e.doubts());
-        String reason = SafeText.of(new ImportView(texts()).unusable(e));
-        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), reason);
+        boolean lacksOnlyAmount = store != null && e.reason().equals("file-header");
+        String reason = new ImportView(texts())
+                .unusable(
+                        lacksOnlyAmount
+                                ? new UnusableFile("file-amount", e.arguments().get(0))
+                                : e);
+        throw SalesException.notDone(SalesException.Kind.FILE, file.toString(), SafeText.of(reason));
     }
 
     /** Returns the file name to show to users. */

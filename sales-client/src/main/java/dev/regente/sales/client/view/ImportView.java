@@ -33,6 +33,7 @@ public final class ImportView {
             case "file-columns", "file-date" ->
                 arguments.subList(1, arguments.size()).replaceAll(DoubtView::option);
             case "file-too-large" -> arguments.set(0, texts.text("import.limit." + arguments.get(0)));
+            case SalesFile.OTHER_TOTAL -> arguments.replaceAll(texts::money);
             default -> {}
         }
         return texts.problem(e.reason(), e.getMessage(), arguments.toArray());
@@ -100,6 +101,11 @@ public final class ImportView {
                 .put("changed", summary.duplicates().changedCount())
                 .put("alike", summary.duplicates().similarCount())
                 .put("voided", summary.duplicates().voidedCount());
+        ArrayNode notes = file.putArray("notes");
+        for (FileSummary.Note note : summary.notes()) {
+            ArrayNode values = notes.addObject().put("note", note.word()).putArray("values");
+            note.arguments().forEach(value -> values.add(String.valueOf(value)));
+        }
         ArrayNode stores = file.putArray("stores");
         summary.stores().forEach((id, sum) -> put(stores.addObject().put("id", id), sum));
         return file;

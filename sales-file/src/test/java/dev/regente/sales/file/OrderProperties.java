@@ -1,0 +1,177 @@
+package dev.regente.sales.file;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.UnusableFile;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+
+/** Exports with a line for each item of an order, with refunds and statuses. */
+class OrderProperties {
+    private static final String SEED = "11";
+
+    /** @param refundAt the item beside which the refund stands, modulo their number */
+    record Order(int items, int total, int refund, int refundAt, String status) {
+        int left() {
+            return status.equals("Cancelled") ? 0 : total - Math.min(refund, total);
+        }
+    }
+
+    /** @param repeats whether each item has the total of its order, or only the first */
+    record Layout(String amount, boolean repeats, boolean hasGross) {}
+
+    @Provide
+    Arbitrary<List<Order>> orders() {
+        return Combinators.combine(
+                        Arbitraries.integers().between(1, 3),
+                        Arbitraries.of(20, 50, 80),
+                        Arbitraries.of(0, 0, 0, 10, 30, 80),
+                        Arbitraries.integers().between(0, 2),
+                        Arbitraries.of("Paid", "Paid", "Paid", "Cancelled", "Pending", "Held back"))
+                .as(Order::new)
+                .list()
+                .ofMinSize(1)
+                .ofMaxSize(6);
+    }
+
+    @Provide
+    Arbitrary<Layout> layouts() {
+        return Combinators.combine(
+                        Arbitraries.of("Order Total", "Order Amount", "Total"),
+                        Arbitraries.of(true, false),
+                        Arbitraries.of(true, false))
+                .as(Layout::new);
+    }
+
+    /** Each order is the first of its day, as with a till that begins its numbers anew. */
+    private static byte[] file(List<Order> orders, Layout layout) {
+        StringBuilder text = new StringBuilder("Order ID,Date,Product,Status,Amount Refunded," + layout.amount());
+        text.append(layout.hasGross() ? ",Value of goods" : "");
+        int day = 0;
+        for (Order order : orders) {
+            day++;
+            for (int item = 0; item < order.items(); item++) {
+                boolean isFull = item == 0 || layout.repeats();
+                boolean hasRefund = order.refund() > 0 && item == order.refundAt() % order.items();
+                text.append(String.join(
+                        ",",
+                        "\n1",
+                        isFull ? "2026-03-0" + day : "",
+                        "Item " + item,
+                        isFull ? order.status() : "",
+                        hasRefund ? Math.min(order.refund(), order.total()) + ".00" : "",
+                        isFull ? order.total() + ".00" : ""));
+                text.append(!layout.hasGross() ? "" : isFull ? "," + (order.total() + 5) + ".00" : ",");
+            }
+        }
+        return text.toString().getBytes(UTF_8);
+    }
+
+    private static List<String> and(List<String> answers, String more) {
+        return Stream.concat(answers.stream(), Stream.of(more)).toList();
+    }
+
+    private static BigDecimal recorded(Upload upload) throws IOException {
+        return upload.rows().stream().map(row -> new BigDecimal(row.amount())).reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    /** Takes the answers in turn, as a user does; {@code pick} chooses among them. */
+    @Property(tries = 50, seed = SEED)
+    void everyAnswerRecordsTheSumThatItShowed(
+            @ForAll("orders") List<Order> orders, @ForAll("layouts") Layout layout, @ForAll short pick)
+            throws IOException {
+        byte[] file = file(orders, layout);
+        List<String> answers = List.of();
+        for (Upload before = Upload.check(file, answers); ; before = Upload.check(file, answers)) {
+            List<String> offered = new ArrayList<>();
+            for (Doubt doubt : before.file().doubts()) {
+                assertThat(doubt.choices()).anyMatch(choice -> choice.lines() > 0);
+                for (Doubt.Choice choice : doubt.choices()) {
+                    for (String answer : choice.answers()) {
+                        offered.add(answer);
+                        assertKeepsItsWord(file, answers, before, doubt, choice, answer);
+                    }
+                }
+            }
+            if (offered.isEmpty()) {
+                assertThat(recorded(before))
+                        .isEqualByComparingTo(before.summary().all().total());
+                return;
+            }
+            answers = and(answers, offered.get(Math.floorMod(pick, offered.size())));
+            assertThat(answers).doesNotHaveDuplicates();
+        }
+    }
+
+    private static void assertKeepsItsWord(
+            byte[] file, List<String> answers, Upload before, Doubt doubt, Doubt.Choice choice, String answer)
+            throws IOException {
+        BigDecimal after =
+                Upload.check(file, and(answers, answer)).summary().all().total();
+        BigDecimal now = before.summary().all().total();
+        String what = answer + " after " + answers + " for\n" + new String(file, UTF_8);
+        if (doubt.kind() != Doubt.Kind.VALUES) {
+            assertThat(after).as(what).isEqualByComparingTo(choice.sum());
+        } else if (before.summary().badCount() == 0 && !answer.startsWith("return=")) {
+            assertThat(after)
+                    .as(what)
+                    .isEqualByComparingTo(answer.startsWith("skip=") ? now.subtract(choice.sum()) : now);
+        }
+    }
+
+    @Property(tries = 300, seed = SEED)
+    void refundCountsOnAnyLineAndNoDayLosesItsOrder(
+            @ForAll("orders") List<Order> orders, @ForAll("layouts") Layout layout) throws IOException {
+        byte[] file = file(orders, new Layout(layout.amount(), layout.repeats(), false));
+        List<String> answers = List.of("sale=Status=Pending", "sale=Status=Held back");
+        Upload upload = Upload.check(file, answers);
+        if (upload.offeredAnswers().contains("once-per=Order ID")) {
+            upload = Upload.check(file, and(answers, "once-per=Order ID"));
+        }
+        assertThat(upload.summary().bad()).as(new String(file, UTF_8)).isEmpty();
+        int left = orders.stream().mapToInt(Order::left).sum();
+        assertThat(recorded(upload)).as(new String(file, UTF_8)).isEqualByComparingTo(BigDecimal.valueOf(left));
+    }
+
+    @Property(tries = 60, seed = SEED)
+    void otherTotalIsRefusedAndEachExplanationGivesTheExpectedOne(@ForAll("orders") List<Order> orders)
+            throws IOException {
+        byte[] file = file(orders, new Layout("Order Total", true, false));
+        List<String> answers = List.of("sale=Status=Pending", "sale=Status=Held back");
+        BigDecimal paid = BigDecimal.valueOf(orders.stream()
+                .filter(order -> !order.status().equals("Pending"))
+                .mapToInt(Order::left)
+                .sum());
+        Upload upload = Upload.check(file, answers);
+        try {
+            upload.file().requireTotal(paid);
+            assertThat(recorded(upload)).isEqualByComparingTo(paid);
+        } catch (UnusableFile e) {
+            List<String> offered = e.doubts().stream()
+                    .flatMap(doubt -> doubt.choices().stream())
+                    .flatMap(choice -> choice.answers().stream())
+                    .toList();
+            assertThat(paid.signum() == 0 || offered.contains("skip=Status=Pending"))
+                    .as("%s", offered)
+                    .isTrue();
+            for (String answer : offered) {
+                assertThat(Upload.check(file, and(answers, answer))
+                                .summary()
+                                .all()
+                                .total())
+                        .isEqualByComparingTo(paid);
+            }
+        }
+    }
+}
