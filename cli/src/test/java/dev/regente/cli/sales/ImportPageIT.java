@@ -112,7 +112,6 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .error", "45,00", "40,00", "Nada é registrado");
         assertThat(browser.text("#import")).contains("Frete").doesNotContain("Registrar");
         assertThat(browser.accessibilityViolations()).isEmpty();
-        takePictures("import-total");
         press("[data-answer='column=amount=Subtotal']");
         browser.awaitText("#import .found", "1 venda", "40,00");
         assertThat(browser.find("#import-record").isEnabled()).isTrue();

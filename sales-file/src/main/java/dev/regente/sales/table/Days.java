@@ -71,7 +71,7 @@ public record Days(LocalDate dayFirst, LocalDate monthFirst) {
             Pattern.compile("(\\d{1,2})\\s?([-/. ])\\s?(\\d{1,2})\\s?\\2\\s?(\\d{4}|\\d{2})");
     private static final Pattern DIGITS = Pattern.compile("(\\d{2})(\\d{2})(\\d{4})");
     private static final Pattern DIGITS_YEAR_FIRST = Pattern.compile("((?:19|20)\\d{2})(\\d{2})(\\d{2})");
-    private static final String SEPARATOR = "(?:del?|of|[-/.,\\s])+";
+    private static final String SEPARATOR = "(?:del?(?![a-z])|of|[-/.,\\s])+";
     private static final Pattern NAMED = Pattern.compile(
             "(\\d{1,2})(?:o|a|st|nd|rd|th)?(?:" + SEPARATOR + ")?([a-z]{3,10})(?:" + SEPARATOR + ")?(\\d{4}|\\d{2})");
     private static final Pattern NAMED_FIRST =

@@ -23,6 +23,10 @@ public final class TableFile {
     private static final Pattern TOTALS = Pattern.compile(
             "\\b(totaliz|totais|totals|totales|resum|summary|overview|(quantidade|qtde?|n\\w*)\\W+(de|of) (vendas|transac|sales))");
 
+    /** The title of a table of something else, below the sales. */
+    private static final Pattern NO_SALES = Pattern.compile(
+            "\\W*(despesas|expenses|gastos|sangrias|devoluc|returns|refunds|estornos|cancel|payouts)\\D*");
+
     private final FileContent content;
     private final Map<String, String> renamed;
     private final Answers answers;
@@ -135,7 +139,6 @@ public final class TableFile {
         List<String> closest = null;
         Table.Line header = null;
         boolean isSummary = false;
-        int rows = 0;
         try (Table table = opened) {
             uses1904Dates = table instanceof SheetTable workbook && workbook.uses1904Dates();
             int seen = 0;
@@ -147,19 +150,19 @@ public final class TableFile {
                 if (seen == 1 && "line-open-quote".equals(line.fault())) {
                     throw new UnusableFile("file-quote", String.valueOf(line.number()));
                 }
-                boolean namesTotals =
-                        TOTALS.matcher(TextNormalizer.normalize(line.text())).find();
-                if (header == null ? isHeader(line.cells()) : isDetailHeader(line.cells(), header.cells())) {
-                    summaryLine = header == null ? 0 : header.number();
+                String plain = TextNormalizer.normalize(TextNormalizer.beginning(line.text()));
+                if (header == null) {
+                    header = isHeader(line.cells()) ? line : null;
+                    isSummary = TOTALS.matcher(plain).find() || (header != null && isSummary);
+                } else if (isDetailHeader(line.cells(), header.cells())) {
+                    summaryLine = header.number();
                     header = line;
-                    isSummary |= namesTotals;
-                    if (summaryLine > 0 || (!isSummary && Headings.hasHeading(Field.DATE, line.cells()))) {
-                        break;
-                    }
-                } else if (header == null) {
-                    isSummary = namesTotals;
-                } else if (!isSummary && TextNormalizer.hasDigit(line.text(), '0') && ++rows > 1) {
-                    break; // without a title that says so, only a single line passes for totals
+                    break;
+                } else if (NO_SALES.matcher(plain).matches()) {
+                    break;
+                }
+                if (header == line && !isSummary && Headings.hasHeading(Field.DATE, line.cells())) {
+                    break; // a table with dates passes for totals only if its title says so
                 }
                 closest = line.fault() == null && (closest == null || words(line.cells()) > words(closest))
                         ? line.cells()
