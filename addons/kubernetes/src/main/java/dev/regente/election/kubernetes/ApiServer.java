@@ -77,8 +77,8 @@ final class ApiServer {
             return transfer.await(timeoutMillis, SocketTimeoutException::new);
         } catch (IOException e) {
             transfer.cancel(true);
-            Background.start(
-                    "disconnect", Executors.callable(http::disconnect)); // it waits for a read that is under way
+            // in the background, because it waits for a read that is under way
+            var unused = Background.start("disconnect", Executors.callable(http::disconnect));
             throw OutageException.unlessRefusedByTls(
                     e instanceof SocketTimeoutException
                             ? "timeout: " + access.server() + " did not answer within " + timeoutMillis + " ms"

@@ -31,7 +31,7 @@ class ApiServerIT {
 
     @BeforeEach
     void listen() throws IOException {
-        listener = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));
+        listener = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
     }
 
     @AfterEach
