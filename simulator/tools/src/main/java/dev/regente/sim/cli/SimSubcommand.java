@@ -66,11 +66,14 @@ abstract class SimSubcommand implements Callable<Integer> {
      * #FAILED}.
      */
     @Override
-    @SuppressWarnings("try") // scenarios find the programs while they are open
     public final Integer call() {
         EarlyExitHook watch = new EarlyExitHook(err());
         try (NamedPrograms programs = NamedPrograms.open(kernels)) {
-            return HandlerWatch.call(this::run);
+            try {
+                return HandlerWatch.call(this::run);
+            } finally {
+                warn(programs.warnings());
+            }
         } catch (ScenarioException | IllegalArgumentException e) {
             err().println(PlainText.lines(String.valueOf(e.getMessage())));
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Consumer;
 
 /**
  * The requests to one process of a program, and to its twin if it has one. Callers hold the lock of this object from a
@@ -22,6 +23,7 @@ final class Connection implements AutoCloseable {
     private static final int MAX_QUESTIONS = 100_000;
 
     private final String name;
+    private final Consumer<String> warnings;
     private final List<ChildProcess> children = new ArrayList<>();
     private final Queue<Value> unused = new ConcurrentLinkedQueue<>();
     private volatile String ended;
@@ -33,7 +35,8 @@ final class Connection implements AutoCloseable {
      *
      * @throws KernelFailure if the program cannot be started
      */
-    Connection(Launch launch) {
+    Connection(Launch launch, Consumer<String> warnings) {
+        this.warnings = warnings;
         name = launch.name();
         try {
             children.add(new ChildProcess(launch.starter().start(false)));
@@ -129,6 +132,9 @@ final class Connection implements AutoCloseable {
         try {
             byte[] line = children.get(0).readLine();
             Value.Rec reply = parse(line);
+            if (reply.fields().get("warnings") instanceof Value.Seq texts) {
+                texts.items().forEach(text -> warnings.accept(KernelFailure.brief(text.toString())));
+            }
             byte[] twinLine = children.size() == 1 ? line : children.get(1).readLine();
             return Arrays.equals(line, twinLine) ? reply : compare(reply, parse(twinLine));
         } catch (IOException e) {

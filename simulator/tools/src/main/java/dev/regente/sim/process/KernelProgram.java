@@ -2,6 +2,9 @@ package dev.regente.sim.process;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -10,7 +13,10 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  * and is replaced when it has ended. Thread-safe.
  */
 public final class KernelProgram implements AutoCloseable {
+    private static final int MAX_WARNINGS = 20;
+
     private final Launch launch;
+    private final Set<String> warnings = new ConcurrentSkipListSet<>();
     private final AtomicReferenceArray<Connection> connections;
     private final AtomicInteger threads = new AtomicInteger();
     private final ThreadLocal<Integer> place;
@@ -44,6 +50,17 @@ public final class KernelProgram implements AutoCloseable {
         return connection == null ? null : connection.ended();
     }
 
+    /** Returns the warnings that the processes have sent so far, sorted. */
+    public List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private void warn(String text) {
+        if (warnings.size() < MAX_WARNINGS) {
+            warnings.add(text);
+        }
+    }
+
     /** How the program is started. */
     public Launch launch() {
         return launch;
@@ -52,7 +69,7 @@ public final class KernelProgram implements AutoCloseable {
     synchronized Connection connection() {
         Connection connection = connections.get(place.get());
         if (connection == null || connection.ended() != null) {
-            connection = new Connection(launch);
+            connection = new Connection(launch, this::warn);
             connections.set(place.get(), connection);
             if (closed) {
                 connection.close();

@@ -160,6 +160,13 @@ public final class NamedPrograms implements AutoCloseable {
         return all.toArray(new String[0]);
     }
 
+    /** Returns the warnings that the programs have sent so far. */
+    public List<String> warnings() {
+        return programs.values().stream()
+                .flatMap(each -> each.warnings().stream())
+                .toList();
+    }
+
     private void stop() {
         programs.values().forEach(KernelProgram::close);
     }

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Stands for a kernel in a process. It asks the process only when it must: the kernel there is created and restored
@@ -88,6 +89,11 @@ final class ProgramKernel implements Kernel<JsonMessage> {
 
     @Override
     public void restore(Value saved) {
+        if (saved instanceof Value.Rec rec && rec.fields().get("not saved") instanceof Value.Seq names) {
+            throw new IllegalArgumentException(KernelFailure.brief("a node cannot be restored, because this part of"
+                    + " its state cannot be saved: "
+                    + names.items().stream().map(Value::toString).collect(Collectors.joining(", "))));
+        }
         stale |= !saved.equals(state);
         state = saved;
     }

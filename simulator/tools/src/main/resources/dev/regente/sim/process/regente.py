@@ -12,6 +12,7 @@ import collections
 import contextlib
 import dataclasses
 import enum
+import functools
 import io
 import json
 import math
@@ -60,7 +61,8 @@ class Node:
 
     Set the first state in `__init__(self)`. A crash loses all of it but what `persist` wrote. State, messages and
     records may contain None, bool, int (64 bits), float, str, bytes, list, tuple, set, dict, the types of
-    `collections`, and the dataclasses, enums and other classes of your files.
+    `collections`, and the dataclasses, enums and other classes of your files. Attributes may hold anything else, such
+    as a logger, but then the node cannot be searched.
     """
 
     __slots__ = ("__dict__", "_regente")
@@ -140,6 +142,9 @@ class Node:
         most = at_least if at_most is None else at_most
         if most < at_least:
             raise ValueError(f"the timer {name} has an empty range, from {at_least} to {at_most}")
+        if 0 < most < _SHORTEST_LIKELY_TIMER:
+            advice = "times are nanoseconds; multiply seconds by regente.SECOND, or use self.timeout"
+            self._regente.server.warn_here(f"a timer of {most} ns runs out at once: {advice}")
         self._regente.do({"type": "start-timer", "timer": _text(name), "atLeast": int(at_least), "atMost": int(most)})
 
     def stop_timer(self, name: str) -> None:
@@ -219,6 +224,10 @@ _MAX_EFFECTS = 10_000
 _MAX_PRINTED_LINES = 100
 _MAX_TEXT = 500
 _MAX_MEMORY = 1 << 30
+_MAX_DEPTH = 46  # of an attribute in JSON: the protocol allows 48 levels
+_MAX_WARNINGS = 10
+_SHORTEST_LIKELY_TIMER = 10_000
+_OLDEST_PYTHON = (3, 9)
 
 
 class _Broken(BaseException):
@@ -226,7 +235,7 @@ class _Broken(BaseException):
 
 
 class _Endless(BaseException):
-    """A handler has used up its processor time or its effects."""
+    """A handler has used up its processor time or its effects. The arguments, if any, are the places of its calls."""
 
 
 def _node(value: object) -> int:
@@ -253,6 +262,34 @@ _CONTAINERS: dict[str, Any] = {
     for kind in (frozenset, collections.deque, collections.Counter, collections.OrderedDict, collections.defaultdict)
 }
 _FACTORIES: dict[str, Any] = {kind.__name__: kind for kind in (int, float, bool, str, list, set, dict)} | _CONTAINERS
+
+_MUTABLE = frozenset({list, set, dict, *_CONTAINERS.values()} - {frozenset})
+_SCALARS = frozenset({int, str, bool, float, bytes, type(None)})
+
+# With their spaces, these are the name of no class and of no attribute.
+_REFERENCE = "shared object"
+_SHARED = "shared objects"
+_NOT_SAVED = "not saved"
+
+
+class _Reference:
+    """Stands for a shared object while a state is restored."""
+
+    def __init__(self, number: int) -> None:
+        self.number = number
+
+
+@functools.cache
+def _slots(kind: type) -> list[str] | None:
+    """Returns the names of the slots of a class; None if its objects have content that is in no attribute."""
+    if issubclass(kind, Node):
+        return None
+    try:
+        object.__new__(kind)
+    except TypeError:  # it extends a built-in type
+        return None
+    members = [member for base in kind.__mro__ for member in vars(base).items()]
+    return [name for name, member in members if isinstance(member, types.MemberDescriptorType)]
 
 
 class _Codec:
@@ -284,7 +321,7 @@ class _Codec:
         if kind is bytes:
             return {"$bytes": value.hex()}
         encoded = {"$type": kind.__name__}
-        for name, field in self._fields(value, kind).items():
+        for name, field in sorted(self._fields(value, kind).items()):
             encoded[name] = self.encode(field)
         return encoded
 
@@ -292,14 +329,14 @@ class _Codec:
         name = kind.__name__
         if self.classes.get(name) is kind:
             if isinstance(value, enum.Enum):
-                return {"name": value.name}
+                # a combination of flags has no name of its own
+                return {"name": value.name} if value.name in type(value).__members__ else {"value": value.value}
             if isinstance(value, tuple) and hasattr(value, "_fields"):
                 return dict(zip(value._fields, value))
-            if not isinstance(value, (Node, list, set, dict, tuple, int, str)):
-                if hasattr(value, "__dict__"):
-                    return dict(vars(value))
-                if dataclasses.is_dataclass(value):
-                    return {field.name: getattr(value, field.name) for field in dataclasses.fields(value)}
+            slots = _slots(kind)
+            if slots is not None:
+                filled = {slot: getattr(value, slot) for slot in slots if hasattr(value, slot)}
+                return {**getattr(value, "__dict__", {}), **filled}
         elif _CONTAINERS.get(name) is kind:
             if kind is frozenset:
                 return {"items": set(value)}
@@ -336,10 +373,12 @@ class _Codec:
                 return collections.defaultdict(factory, fields["items"])
             if name in _CONTAINERS:
                 return _CONTAINERS[name](fields["items"])
+            if name == _REFERENCE:
+                return _Reference(fields["number"])
             self.unknown = name
             return None
         if issubclass(kind, enum.Enum):
-            return kind[fields["name"]]
+            return kind[fields["name"]] if "name" in fields else kind(fields["value"])
         if issubclass(kind, tuple):
             return kind(**fields)
         value = object.__new__(kind)
@@ -356,6 +395,132 @@ _TAGS: dict[str, Callable[[Any], Any]] = {
     "$set": set,
     "$map": dict,
 }
+
+
+class _Graph(_Codec):
+    """Saves or restores the attributes of one node, once. Unlike a message, they keep what they share.
+
+    An object that is reached twice stands in a table, and has its number in both places. Numbers below 0 are those of
+    the node itself and of the objects in global variables, which are not copied.
+    """
+
+    def __init__(self, classes: dict[str, Any], fixed: list[Any]) -> None:
+        self.classes, self.fixed = classes, fixed
+        self.numbers = {id(value): -1 - index for index, value in enumerate(fixed)}
+        self.attribute = ""
+        self.seen: dict[int, tuple[str, Any]] = {}  # with the attribute in which each was found first
+        self.again: set[int] = set()
+        self.sets: list[tuple[str, set[Any], list[Any]]] = []
+        self.unsaved: set[str] = set()
+
+    def _has_identity(self, value: Any) -> bool:
+        kind = type(value)
+        if self.classes.get(kind.__name__) is not kind or isinstance(value, (enum.Enum, tuple)):
+            return kind in _MUTABLE
+        options = vars(kind).get("__dataclass_params__")
+        return not (options and options.frozen and options.eq)
+
+    def encode(self, value: Any) -> Any:
+        if type(value) in _SCALARS:
+            return super().encode(value)
+        if id(value) in self.numbers:
+            return {"$type": _REFERENCE, "number": self.numbers[id(value)]}
+        if self._has_identity(value):
+            if id(value) in self.seen:
+                self.again.add(id(value))
+                return None
+            self.seen[id(value)] = (self.attribute, value)
+        return self._content(value)
+
+    def _content(self, value: Any) -> Any:
+        if type(value) is not set:
+            return super().encode(value)
+        items: list[Any] = []
+        self.sets.append((self.attribute, value, items))  # last, so that their order decides no number
+        return {"$set": items}
+
+    def attempt(self, attribute: str, encode: Callable[[Any], Any], value: Any) -> Any:
+        """Encodes a part of an attribute, or notes that the attribute cannot be saved."""
+        self.attribute = attribute
+        try:
+            return encode(value)
+        except (TypeError, OverflowError, RecursionError):
+            self.unsaved.add(attribute)
+            return None
+
+    def _fill_sets(self) -> None:
+        while self.sets:
+            attribute, values, items = self.sets.pop()
+            items += [self.attempt(attribute, self.encode, value) for value in values]
+
+    def save(self, attributes: Mapping[str, Any]) -> dict[str, Any]:
+        """Returns the state. Attributes that would not come back as they are stand in it by their names only."""
+        state = {name: self.attempt(name, self.encode, attributes[name]) for name in sorted(attributes)}
+        shared = list(self.seen.items())
+        self._fill_sets()
+        table = [found for key, found in shared if key in self.again]
+        self.unsaved.update(self.seen[key][0] for key in self.again.difference(dict(shared)))
+        if table and not self.unsaved:
+            self.numbers.update({id(value): number for number, (_, value) in enumerate(table)})
+            self.seen.clear()
+            state = {name: self.attempt(name, self.encode, value) for name, value in attributes.items()}
+            state[_SHARED] = [self.attempt(name, self._content, value) for name, value in table]
+            self._fill_sets()
+            self.unsaved.update(name for (name, _), item in zip(table, state[_SHARED]) if not _fits(item, 2))
+        self.unsaved.update(name for name in attributes if not _fits(state[name], 1))
+        if not self.unsaved:
+            return state
+        rest = _Graph(self.classes, self.fixed).save({k: v for k, v in attributes.items() if k not in self.unsaved})
+        return {**rest, _NOT_SAVED: sorted([*rest.get(_NOT_SAVED, ()), *(f"self.{name}" for name in self.unsaved)])}
+
+    def restore(self, state: dict[str, Any]) -> dict[str, Any]:
+        """Returns the attributes of a state that the codec has read."""
+        if _NOT_SAVED in state:
+            raise _Broken(f"{', '.join(state[_NOT_SAVED])} cannot be saved")
+        table = state.pop(_SHARED, [])
+        objects = [*table, *reversed(self.fixed)]
+        for value in sorted(table, key=lambda each: type(each) in _MUTABLE):  # keys are complete before their dicts
+            self._link(value, objects)
+        return {name: self._link(value, objects) for name, value in state.items()}
+
+    def _link(self, value: Any, objects: list[Any]) -> Any:
+        """Puts the objects in the place of the references within a value."""
+        kind = type(value)
+        if kind in _SCALARS or isinstance(value, enum.Enum):
+            return value
+        if kind is _Reference:
+            return objects[value.number]
+        if isinstance(value, dict):
+            pairs = [(self._link(key, objects), self._link(item, objects)) for key, item in value.items()]
+            value.clear()
+            for key, item in pairs:
+                value[key] = item
+        elif isinstance(value, (tuple, frozenset)):
+            items = [self._link(item, objects) for item in value]
+            return tuple.__new__(kind, items) if isinstance(value, tuple) else frozenset(items)
+        elif kind in _MUTABLE:
+            items = [self._link(item, objects) for item in value]
+            value.clear()
+            (value.update if kind is set else value.extend)(items)
+        else:
+            for name, field in self._fields(value, kind).items():
+                object.__setattr__(value, name, self._link(field, objects))
+        return value
+
+
+def _compares_identity(value: object) -> bool:
+    return not any("__eq__" in vars(kind) for kind in type(value).__mro__[:-1])
+
+
+def _fits(encoded: Any, depth: int) -> bool:
+    """Whether the protocol keeps a value: it limits the depth, and takes items of a set that look alike for one."""
+    if type(encoded) is dict:
+        items = [item for item in encoded.get("$set", ()) if type(item) is dict]
+        if items and len({json.dumps(item, sort_keys=True) for item in items}) < len(items):
+            return False
+        encoded = list(encoded.values())
+    return type(encoded) is not list or (depth <= _MAX_DEPTH and all(_fits(item, depth + 1) for item in encoded))
+
 
 # --- the files of a node
 
@@ -394,6 +559,28 @@ class _Forbidden:
     __getitem__ = __enter__ = __call__
 
 
+class _Discarded(io.TextIOBase):
+    def write(self, text: str) -> int:
+        return len(text)
+
+
+@functools.cache
+def _tolerate_log_files() -> None:
+    """Discards a log whose file cannot be opened: a grader has neither the student's directories nor their rights."""
+    import logging
+
+    handler: Any = logging.FileHandler
+    open_file = handler._open
+
+    def open_or_discard(self: object) -> object:
+        try:
+            return open_file(self)
+        except OSError:
+            return _Discarded()
+
+    handler._open = open_or_discard
+
+
 class _Program:
     """The loaded files of a node, with a copy of all data that its nodes would share."""
 
@@ -410,6 +597,11 @@ class _Program:
         for module in self.modules.values():
             self._remember("", vars(module))
         self.kernel = self._kernel(main, kernel)
+        graph = _Graph(self.classes, [])
+        for name, value, _ in self.mutables:
+            graph.attempt(name, graph.encode, value)
+        # a copy of these would not equal them, as in `self.role == FOLLOWER`
+        self.constants = [value for _, value in graph.seen.values() if _compares_identity(value)]
 
     def _load(self, file: str) -> types.ModuleType:
         name = file[: -len(".py")]
@@ -425,6 +617,8 @@ class _Program:
             return self._load(f"{name}.py")
         if top in _FORBIDDEN_MODULES:
             return _Forbidden(top, _FORBIDDEN_MODULES[top])
+        if top == "logging":
+            _tolerate_log_files()
         return builtins.__import__(name, *arguments, **named)
 
     def _is_own(self, value: object) -> bool:
@@ -489,9 +683,11 @@ def _describe(error: BaseException, sources: dict[str, str]) -> str:
             places.append((trace.tb_frame.f_code.co_filename, trace.tb_lineno or 0))
         trace = trace.tb_next
     if isinstance(error, (_Endless, MemoryError)):
-        what, places = "an endless loop: the handler does not return", _loop(places, sources)
+        seen = error.args if isinstance(error, _Endless) else ()
+        what, places = "an endless loop: the handler does not return", _loop(list(seen) or places, sources)
     elif isinstance(error, SyntaxError) and error.filename in sources:
-        what, places = f"{type(error).__name__}: {error.msg}", [(error.filename, error.lineno or 0)]
+        what = f"{type(error).__name__} in Python {sys.version_info[0]}.{sys.version_info[1]}: {error.msg}"
+        places = [(error.filename, error.lineno or 0)]
     else:
         what = str(error) if isinstance(error, _Broken) else f"{type(error).__name__}: {error}"
     return _repeatable("{}, line {}: {}".format(*places[-1], what) if places else what)
@@ -507,6 +703,98 @@ def _loop(places: list[tuple[str, int]], sources: dict[str, str]) -> list[tuple[
                 if isinstance(part, kind) and part.lineno <= line <= (part.end_lineno or 0):
                     return [(file, part.lineno)]
     return places[:1]
+
+
+def _places(frame: types.FrameType | None, sources: dict[str, str]) -> list[tuple[str, int]]:
+    """Returns the calls of the running handler in the files of the node, the outermost first."""
+    places = []
+    while frame is not None and frame.f_code is not _Server.serve.__code__:
+        if frame.f_code.co_filename in sources:
+            places.append((frame.f_code.co_filename, frame.f_lineno or frame.f_code.co_firstlineno))
+        frame = frame.f_back
+    return places[::-1]
+
+
+def _definition(name: str, sources: dict[str, str]) -> str:
+    """Returns the place, as the start of a message, where a name such as `seen` or `Ring.votes` is defined."""
+    import ast
+
+    *owner, last = name.split()[-1].split(".")
+    for file, text in sources.items():
+        tree = ast.parse(text)
+        classes = [part for part in ast.walk(tree) if isinstance(part, ast.ClassDef) and [part.name] == owner]
+        for scope in classes if owner else [tree]:
+            for part in ast.walk(scope):  # breadth first: a definition comes before the local variables of methods
+                if isinstance(part, ast.Name) and part.id == last and isinstance(part.ctx, ast.Store):
+                    return f"{file}, line {part.lineno}: "
+                if isinstance(part, ast.FunctionDef) and part.name == last:
+                    return f"{file}, line {part.lineno}: "
+    return ""
+
+
+# --- warnings
+
+# The handlers by their other spellings and by their names in Java, in lower case and without "on" and underscores.
+_MEANT_HANDLERS = {
+    **dict.fromkeys(("start", "started", "begin"), "on_start"),
+    **dict.fromkeys(("message", "received"), "on_message"),
+    **dict.fromkeys(("timer", "timerfired"), "on_timer"),
+    **dict.fromkeys(("request", "asked"), "on_request"),
+    "durable": "on_durable",
+    "persistfailed": "on_persist_failed",
+    "linkup": "on_link_up",
+    "linkdown": "on_link_down",
+}
+
+
+def _uncalled_methods(kernel: type[Node], sources: dict[str, str]) -> Iterator[str]:
+    """Yields a warning for each method that looks like one of Regente's, and that nothing calls."""
+    for name in dir(kernel):
+        code = getattr(getattr(kernel, name, None), "__code__", None)
+        if code is None or code.co_filename not in sources or hasattr(Node, name):
+            continue
+        if any(re.search(rf"\.{name}\b", text) for text in sources.values()):
+            continue
+        word = name.lower().replace("_", "").removeprefix("on")
+        meant = _MEANT_HANDLERS.get(word)
+        place = f"{code.co_filename}, line {code.co_firstlineno}"
+        if meant is not None and getattr(kernel, meant) is getattr(Node, meant):
+            yield f"{place}: Regente never calls {name}: name it {meant}"
+        elif word in ("fields", "save", "restore", "savemore", "restoremore"):
+            yield f"{place}: Regente never calls {name}: it saves the attributes of self"
+
+
+def _newer_syntax(sources: dict[str, str]) -> Iterator[str]:
+    """Yields a warning for each file that this Python reads, and the oldest one that may grade it does not."""
+    import ast
+
+    for file, text in sources.items():
+        try:
+            ast.parse(text, feature_version=_OLDEST_PYTHON)
+            line = _newer_f_string(text)
+        except SyntaxError as error:
+            line = error.lineno or 1
+        if line:
+            oldest = "{}.{}".format(*_OLDEST_PYTHON)
+            yield f"{file}, line {line}: Python {oldest} lacks this syntax, and a grader with it would give no points"
+
+
+def _newer_f_string(text: str) -> int:
+    """Returns the line of an f-string with its own quotes, a backslash or a line break in braces; 0 if none has."""
+    import tokenize
+
+    quotes: list[str] = []
+    for token in tokenize.generate_tokens(io.StringIO(text).readline):
+        kind = tokenize.tok_name[token.type]  # before Python 3.12, an f-string is one token
+        if kind == "FSTRING_END":
+            quotes.pop()
+            continue
+        outer = quotes[:-1] if kind == "FSTRING_MIDDLE" else quotes
+        if any(quote in token.string or "\\" in token.string or (kind == "NL" and len(quote) == 1) for quote in outer):
+            return token.start[0]
+        if kind == "FSTRING_START":
+            quotes.append(token.string.lstrip("fFrR"))
+    return 0
 
 
 # --- the protocol
@@ -584,8 +872,8 @@ class _Server:
 
     program: _Program
 
-    def __init__(self, sources: dict[str, str], kernel: str) -> None:
-        self.sources, self.kernel = sources, kernel
+    def __init__(self, sources: dict[str, str], kernel: str, graded: bool) -> None:
+        self.sources, self.kernel, self.graded = sources, kernel, graded
         self.requests = sys.stdin.buffer
         self.replies = os.fdopen(os.dup(1), "wb")
         os.dup2(2, 1)  # nothing that writes to standard output reaches the protocol
@@ -599,20 +887,37 @@ class _Server:
         self.request = 0
         self.overdue = -1
         self.busy = False
+        self.endless: _Endless | None = None
+        self.warnings: list[str] = []
+        self.warnings_sent = 0
 
-    def serve(self) -> None:
+    def serve(self) -> NoReturn:
         signal.signal(signal.SIGINT, self._interrupted)  # Ctrl-C ends Regente, and that ends the input
-        for line in self.requests:
-            self.request += 1
-            try:
-                self.busy = True
-                reply = self._handle(line)
-                self.busy = False
-            except BaseException as error:
-                self.busy = False
-                reply = self._failed(error)
-            self.printed.finish()
-            self._write(reply)
+        with contextlib.suppress(BrokenPipeError):
+            for line in self.requests:
+                self.request += 1
+                self.endless = None
+                try:
+                    self.busy = True
+                    reply = self._handle(line)
+                    self.busy = False
+                    if self.endless is not None:
+                        raise self.endless  # the handler has caught it
+                except BaseException as error:
+                    self.busy = False
+                    reply = self._failed(self.endless or error)
+                self.printed.finish()
+                self._write(reply)
+        os._exit(0)
+
+    def warn(self, text: str) -> None:
+        if text not in self.warnings and len(self.warnings) < _MAX_WARNINGS:
+            self.warnings.append(text)
+
+    def warn_here(self, text: str) -> None:
+        """Warns with the line of the node that runs now."""
+        for file, line in _places(sys._getframe(), self.sources)[-1:]:
+            self.warn(f"{file}, line {line}: {text}")
 
     def watch(self) -> None:
         """Interrupts a handler that has used too much processor time. Time on a breakpoint does not count."""
@@ -625,11 +930,22 @@ class _Server:
                 self.overdue = seen
                 _thread.interrupt_main()
 
-    def _interrupted(self, number: int, frame: object) -> None:
-        if self.busy and self.overdue == self.request:
-            raise _Endless
+    def _interrupted(self, number: int, frame: types.FrameType | None) -> None:
+        if not self.busy or self.overdue != self.request:
+            return
+        if self.endless is None:
+            self.endless = _Endless(*_places(frame, self.sources))
+            raise self.endless
+        # A bare `except:` has kept the loop running. Nothing can end it, so never return to it.
+        self.busy = False
+        sys.setrecursionlimit(sys.getrecursionlimit() + len(self.endless.args) + 10)
+        with contextlib.suppress(BrokenPipeError):
+            self._write(self._failed(self.endless))
+        self.serve()
 
     def _write(self, reply: dict[str, Any]) -> None:
+        if len(self.warnings) > self.warnings_sent:
+            reply["warnings"], self.warnings_sent = self.warnings[self.warnings_sent :], len(self.warnings)
         reply["effects"], self.effects = self.effects, []
         self.replies.write(self.dumps(reply).encode() + b"\n")
         self.replies.flush()
@@ -675,6 +991,10 @@ class _Server:
                 self.nodes.pop(number, None)
         elif kind == "hello":
             self._load()
+            for warning in _uncalled_methods(self.program.kernel, self.sources):
+                self.warn(warning)
+            for warning in _newer_syntax(self.sources) if self.graded else ():
+                self.warn(warning)
             return {"version": _VERSION}
         return {}
 
@@ -715,27 +1035,30 @@ class _Server:
         name = self.program.changed()
         if name is not None:
             advice = "make it an attribute of self in __init__"
-            raise _Broken(f"shared state: {name} has changed, and all nodes share it: {advice}")
+            place = _definition(name, self.sources)
+            raise _Broken(f"{place}shared state: {name} has changed, and all nodes share it: {advice}")
 
     def _save(self, node: Node) -> dict[str, Any]:
         host = node._regente
-        state: dict[str, Any] = {"leader": host.leader, "led term": host.led_term}  # no attribute has these names
-        for name, value in vars(node).items():
-            try:
-                state[name] = self.encode(value)
-            except (TypeError, OverflowError, RecursionError) as error:
-                raise _Broken(f"self.{name}: {error}") from None
-        return state
+        state = self._graph(node).save(vars(node))
+        for name in state.get(_NOT_SAVED, ()):
+            advice = "keep a logger in a global variable, and the name of a method instead of the method"
+            self.warn(f"{name} cannot be saved. That matters only in a search, which refuses the class: {advice}")
+        return {"leader": host.leader, "led term": host.led_term, **state}  # no attribute has these names
+
+    def _graph(self, node: Node) -> _Graph:
+        return _Graph(self.codec.classes, [node, *self.program.constants])
 
     def _restore(self, number: int, state: dict[str, Any]) -> None:
         host = self.nodes[number]._regente
         host.leader, host.led_term, host.stores = state.pop("leader"), state.pop("led term"), None
-        vars(self._new(number, host)).update(state)
+        node = self._new(number, host)
+        vars(node).update(self._graph(node).restore(state))
 
 
 def _serve(sources: dict[str, str], kernel: str, confined: bool) -> None:
     """Runs until standard input ends. The first of the sources has the node's class, whose name may be empty."""
-    server = _Server(sources, kernel)
+    server = _Server(sources, kernel, confined)
     _thread.start_new_thread(server.watch, ())
     if confined and sys.platform == "linux":
         import resource
@@ -743,6 +1066,4 @@ def _serve(sources: dict[str, str], kernel: str, confined: bool) -> None:
         for limit, most in ((resource.RLIMIT_AS, _MAX_MEMORY), (resource.RLIMIT_NPROC, 0), (resource.RLIMIT_CORE, 0)):
             with contextlib.suppress(ValueError):  # it is lower already
                 resource.setrlimit(limit, (most, most))
-    with contextlib.suppress(BrokenPipeError):
-        server.serve()
-    os._exit(0)
+    server.serve()

@@ -7,6 +7,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.yaml.ScenarioYaml;
 import dev.regente.support.Programs;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -46,8 +47,9 @@ class PythonIT {
     @TempDir
     Path directory;
 
+    private List<String> warnings;
+
     /** Returns why a run fails; null if it holds. A second run in the same process must end in the same way. */
-    @SuppressWarnings("try") // the scenario finds the program while it is open
     private String failure(String statement) throws IOException {
         Programs.require("python3", "apt-get install python3");
         Files.writeString(directory.resolve("helper.py"), HELPER);
@@ -59,6 +61,7 @@ class PythonIT {
             if (!statement.endsWith("pass")) { // which takes seconds
                 assertThat(run.run(Choices.seeded(1), List.of()).fingerprint()).isEqualTo(first.fingerprint());
             }
+            warnings = programs.warnings();
             return first.held() ? null : first.firstFailure();
         }
     }
@@ -74,14 +77,13 @@ class PythonIT {
             datetime.now()                          | uses datetime.datetime.now; use self.now
             random.choice([1, 2])                   | mine.py, line 14: uses random.choice; use self.choose
             open("mine.py")                         | uses open;
-            self.votes.add(sender)                  | Mine.votes has changed, and all nodes share it
+            self.votes.add(sender)                  | line 7: shared state: Mine.votes has changed, and all nodes share it
             Mine.flag = True                        | Mine.flag has changed
-            seen.append(sender)                     | seen has changed
-            count()                                 | calls has changed
-            self.remember()                         | a default argument of Mine.remember has changed
+            seen.append(sender)                     | mine.py, line 5: shared state: seen has changed
+            count()                                 | helper.py, line 2: shared state: calls has changed
+            self.remember()                         | line 11: shared state: a default argument of Mine.remember has changed
             self.first = list(NAMES)                | depends on the order of a set
             [self.persist("s", x) for x in NAMES]   | depends on the order of a set
-            self.key = lambda x: x                  | self.key: a function cannot be saved
             self.leader = sender                    | self.leader is set by Regente: call self.lead()
             self.send(self.id, 1)                   | line 14: ValueError: node 2 sends a message to itself
             self.send(sender, 2 ** 63)              | does not fit into 64 bits
@@ -91,11 +93,43 @@ class PythonIT {
         assertThat(failure(statement)).contains(message);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self.key = lambda x: x                                  | self.key cannot be saved
+            self.table = {"hi": self.remember}                      | self.table cannot be saved
+            import logging; self.log = logging.getLogger()          | self.log cannot be saved
+            self.start_timer("t", 0.5); self.stop_timer("t")        | line 14: a timer of 0.5 ns runs out at once
+            """)
+    void habitIsNamedInAWarningAndFailsNoRun(String statement, String warning) throws IOException {
+        assertThat(failure(statement)).isNull();
+        assertThat(warnings).singleElement().asString().contains(warning);
+    }
+
+    @Test
+    void restoringWhatWasSavedGivesTheSameGraphOrSavingIsRefused() throws Exception {
+        Programs.require("python3", "apt-get install python3");
+        Files.writeString(directory.resolve(Python.PACKAGE), Python.packageText());
+        try (InputStream script = PythonIT.class.getResourceAsStream("/kernels/saved_graphs.py")) {
+            Files.copy(script, directory.resolve("saved_graphs.py"));
+        }
+        Process python = new ProcessBuilder(Python.find().executable().toString(), "saved_graphs.py", "4000")
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .start();
+
+        String output = String.join("\n", python.inputReader().lines().toList());
+
+        assertThat(python.waitFor()).as(output).isZero();
+        assertThat(output).contains("shared", "trees", "refused");
+    }
+
     @Test
     void harmlessCodeIsAccepted() throws IOException {
         assertThat(failure("print(NAMES, self, '{}', file=sys.stderr); sys.__stdout__.write('\\n');"
                         + " sys.__stdout__.flush(); self.flag = True; self.names = set(NAMES);"
-                        + " self.first = sorted(NAMES); copy.copy(self)"))
+                        + " self.first = sorted(NAMES); copy.copy(self);"
+                        + " import logging; logging.basicConfig(filename='no/such/folder.log'); logging.error('x')"))
                 .isNull();
+        assertThat(warnings).isEmpty();
     }
 }
