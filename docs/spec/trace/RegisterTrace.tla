@@ -25,6 +25,8 @@ Action(n, s) ==
 
 Steps(e) == IF "steps" \in DOMAIN e THEN e.steps ELSE <<>>
 Step(e, k) == k <= Len(Steps(e)) /\ Action(e.node, e.steps[k])
+ExtraSteps(e, k) == [Advance |-> e.steps[k][1] = "Tick" /\ Advance(e.steps[k][2])]
+
 IsStore(e) == "row" \in DOMAIN e.state
 
 Matches(e, k) ==

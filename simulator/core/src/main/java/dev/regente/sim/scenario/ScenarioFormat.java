@@ -11,6 +11,7 @@ import dev.regente.sim.scenario.Scenario.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -193,6 +194,20 @@ public final class ScenarioFormat {
             value = value.isList() ? value.items().get(Integer.parseInt(part)) : value.get(part);
         }
         return value.flow();
+    }
+
+    /** Returns those of these keys, such as {@code cluster.down}, whose values differ from their defaults. */
+    public static List<String> given(Scenario scenario, List<String> keys) {
+        return keys.stream()
+                .filter(key -> key.startsWith("cluster.")
+                        ? differs(CLUSTER, key.substring("cluster.".length()), scenario.cluster(), THREE)
+                        : differs(SCENARIO, key, scenario, MINUTE))
+                .toList();
+    }
+
+    private static <T> boolean differs(Block<T> block, String name, T one, T other) {
+        Key<? super T, ?> key = block.keys().get(block.names().indexOf(name));
+        return !Objects.equals(key.get().apply(one), key.get().apply(other));
     }
 
     /** The full path of a key, which may be given by its last part alone. */

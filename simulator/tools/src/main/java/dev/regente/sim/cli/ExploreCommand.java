@@ -13,6 +13,7 @@ import dev.regente.sim.explore.search.PathShrinker;
 import dev.regente.sim.explore.search.RandomWalks;
 import dev.regente.sim.explore.search.SearchResult;
 import dev.regente.sim.explore.search.Strategy;
+import dev.regente.sim.explore.system.Coverage;
 import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import picocli.CommandLine.Parameters;
         name = "explore",
         description =
                 "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all held, 1 if"
-                        + " something was found, 2 if the input is wrong.",
+                        + " something was found, 2 if the input is wrong, or if a search that must be complete is not.",
         mixinStandardHelpOptions = true,
         modelTransformer = ExploreCommand.MoreOptions.class)
 final class ExploreCommand extends SimSubcommand {
@@ -95,6 +96,11 @@ final class ExploreCommand extends SimSubcommand {
 
     @Option(names = "--all", description = "With bfs, go on after the first level in which something was found.")
     private boolean all;
+
+    @Option(
+            names = "--require-complete",
+            description = "Exit with status 2 if nothing was found, and not all states were visited.")
+    private boolean requireComplete;
 
     @Option(
             names = "--html",
@@ -204,7 +210,7 @@ final class ExploreCommand extends SimSubcommand {
         if (json != null) {
             write(report(target, result, order, found));
         }
-        return found.isEmpty() ? HELD : VIOLATED;
+        return !found.isEmpty() ? VIOLATED : requireComplete && !result.complete() ? WRONG : HELD;
     }
 
     private <S> SearchResult<S> search(Model<S> model, Strategy order, Limits limits) {
@@ -238,11 +244,21 @@ final class ExploreCommand extends SimSubcommand {
             double collision = (double) result.distinct() * result.distinct() / 2 * StrictMath.pow(2, -64);
             out.printf(Locale.ROOT, "chance that a state was missed by equal hashes: %.1e%n", collision);
         }
+        Coverage coverage = target.coverage();
+        if (!coverage.unused().isEmpty()) {
+            out.println("not used by a search: " + String.join(", ", coverage.unused()));
+        }
+        coverage.checked().always().forEach(what -> out.println("checked: expect.always: " + what));
+        coverage.checked()
+                .eventually()
+                .forEach(goal -> out.println("checked where a run ends: expect.eventually: " + goal.what()));
+        coverage.unchecked().forEach(goal -> out.println("NOT CHECKED: " + goal));
         if (!result.complete()) {
             out.println("NOT COMPLETE: " + result.stopped()
                     + (result.left() > 0 ? ", " + result.left() + " states were not expanded" : ""));
         } else if (result.findings().isEmpty()) {
-            out.println("complete: all states within the bounds were visited, all held");
+            out.println("complete: all states within the bounds were visited, "
+                    + (coverage.unchecked().isEmpty() ? "all held" : "and what was checked held"));
         }
     }
 
@@ -288,6 +304,8 @@ final class ExploreCommand extends SimSubcommand {
         report.put("depth", result.depth());
         report.put("complete", result.complete());
         report.put("stopped", result.stopped());
+        report.put("unchecked", target.coverage().unchecked());
+        report.put("unused", target.coverage().unused());
         report.put("seconds", result.nanos() / 1e9);
         List<Map<String, Object>> violations = new ArrayList<>();
         for (ExploreFile file : found) {

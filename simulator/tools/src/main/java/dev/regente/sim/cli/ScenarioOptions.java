@@ -2,11 +2,13 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioFormat;
 import dev.regente.sim.scenario.ScenarioSetting;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options that change a scenario, for all commands that run one. */
@@ -25,14 +27,30 @@ final class ScenarioOptions {
         return seed != null || !settings.isEmpty();
     }
 
-    /** Returns the scenario of this file or name, with the options applied; prints notes and warnings to {@code err}. */
-    Scenario of(String name, PrintWriter err) throws IOException {
+    /**
+     * Returns the scenario of this file or name, with the options applied; prints notes and warnings to {@code err}.
+     *
+     * @param unused the keys that the command does not use, besides {@code sweep}
+     */
+    Scenario of(String name, PrintWriter err, String... unused) throws IOException {
         ScenarioSource source = ScenarioSource.find(name);
         List<ScenarioSetting> given =
                 settings.stream().map(ScenarioSetting::parse).toList();
         Scenario scenario = source.scenario(given);
         source.files().notes().forEach(err::println);
         source.ignored(scenario, given).forEach(each -> err.println("warning: " + each));
+        noteUnused(
+                scenario,
+                err,
+                Stream.concat(Stream.of(unused), Stream.of("sweep")).toList());
         return seed == null ? scenario : scenario.withSeed(seed);
+    }
+
+    /** Names those of these keys that the scenario sets, so that no verdict seems to cover them. */
+    static void noteUnused(Scenario scenario, PrintWriter err, List<String> keys) {
+        List<String> given = ScenarioFormat.given(scenario, keys);
+        if (!given.isEmpty()) {
+            err.println("not used by this command: " + String.join(", ", given));
+        }
     }
 }

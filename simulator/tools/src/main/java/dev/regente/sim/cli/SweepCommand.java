@@ -85,6 +85,7 @@ final class SweepCommand extends SimSubcommand {
         source.files().notes().forEach(err()::println);
         warn(plan.warnings());
         warnOfOrder(plan.scenario(0));
+        ScenarioOptions.noteUnused(source.scenario(forAll), err(), List.of("seed"));
         Shard part = Shard.parse(shard);
         String stem = PlainText.fileName(plan.name()) + "-" + plan.digest();
         Path file = out.resolve(stem + "." + part.number() + "-of-" + part.of() + ".shard");

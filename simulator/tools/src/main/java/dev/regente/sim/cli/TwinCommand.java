@@ -49,7 +49,7 @@ final class TwinCommand extends SimSubcommand {
                 throw new IllegalArgumentException("--java " + java + " has no bin/java; name a JDK's directory");
             }
         }
-        DeterminismChecks checks = new DeterminismChecks(changes.of(scenarioName, err()));
+        DeterminismChecks checks = new DeterminismChecks(changes.of(scenarioName, err(), "expect"));
         boolean same = show(checks.lint());
         same &= show(checks.twin());
         same &= show(checks.handlers((int) Math.round(handlers * 10_000)));

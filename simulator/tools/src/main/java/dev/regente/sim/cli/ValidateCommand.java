@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,7 +77,14 @@ final class ValidateCommand extends SimSubcommand {
         } else {
             addSeeds(validation, scenario);
         }
-        return report(mapping, check(validation, tlc));
+        if (!mapping.hasNext()) {
+            warn(List.of("the model has no action Next, so nothing checks that the mapping's steps are the model's"));
+        }
+        List<Validation.Verdict> verdicts;
+        try (ProgressLine progress = new ProgressLine(err())) {
+            verdicts = check(validation, tlc, progress);
+        }
+        return report(mapping, verdicts, validation.extraSteps());
     }
 
     private void addRecorded(Validation validation, RunFile recorded) {
@@ -98,28 +107,34 @@ final class ValidateCommand extends SimSubcommand {
         }
     }
 
-    private List<Validation.Verdict> check(Validation validation, Tlc tlc) throws IOException {
+    private List<Validation.Verdict> check(Validation validation, Tlc tlc, ProgressLine progress) throws IOException {
         if (directory != null) {
             Files.createDirectories(directory);
             if (mappingFile != null
                     && Files.isSameFile(directory, mappingFile.toAbsolutePath().getParent())) {
                 throw new IllegalArgumentException("--out " + directory + " has your modules; name another directory");
             }
-            return validation.check(tlc, directory);
+            return validation.check(tlc, directory, progress::show);
         }
+        CompletableFuture<Void> deleted = new CompletableFuture<>();
         Path temporary = Files.createTempDirectory("regente-tlc");
         try {
-            return validation.check(tlc, temporary);
+            // after Ctrl-C, which ends TLC, the JVM waits until this thread has deleted the files
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> deleted.completeOnTimeout(null, 30, TimeUnit.SECONDS)
+                    .join()));
+            return validation.check(tlc, temporary, progress::show);
         } finally {
             try (Stream<Path> files = Files.walk(temporary)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                     Files.delete(file);
                 }
+            } finally {
+                deleted.complete(null);
             }
         }
     }
 
-    private int report(Mapping mapping, List<Validation.Verdict> verdicts) {
+    private int report(Mapping mapping, List<Validation.Verdict> verdicts, String extraSteps) {
         PrintWriter out = out();
         int rejected = 0;
         int incomplete = 0;
@@ -149,6 +164,20 @@ final class ValidateCommand extends SimSubcommand {
                 rejected,
                 incomplete,
                 verdicts.stream().mapToInt(Validation.Verdict::events).sum());
+        if (rejected < verdicts.size()) {
+            int steps = verdicts.stream()
+                    .filter(verdict -> verdict.result() != Validation.Result.REJECTED)
+                    .mapToInt(Validation.Verdict::steps)
+                    .sum();
+            out.printf(Locale.ROOT, "the fewest steps of the model that explain them: %,d%n", steps);
+            if (steps == 0) {
+                warn(List.of("the model need not move to explain the runs, so the verdict says nothing about its steps;"
+                        + " does Matches compare the model with e.state, and does anything happen in the runs?"));
+            }
+        }
+        if (!extraSteps.isEmpty()) {
+            out.println("steps outside Next, which the mapping declares: " + PlainText.lines(extraSteps));
+        }
         return rejected > 0 || violated ? VIOLATED : incomplete > 0 ? WRONG : HELD;
     }
 }

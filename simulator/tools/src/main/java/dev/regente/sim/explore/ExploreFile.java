@@ -87,7 +87,8 @@ public record ExploreFile(
         S state = start;
         listener.accept("begin", state);
         List<Finding.Step<S>> taken = new ArrayList<>();
-        BrokenProperty broken = null;
+        BrokenProperty broken =
+                steps.isEmpty() ? model.check(start).stream().findFirst().orElse(null) : null;
         for (int i = 0; i < steps.size() && broken == null; i++) {
             Finding.Step<S> step = step(model, state, steps.get(i));
             if (step == null) {

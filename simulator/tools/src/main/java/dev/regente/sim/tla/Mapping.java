@@ -9,16 +9,29 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** A model, and the TLA+ module that maps the events of kernels to its steps. */
 public final class Mapping {
     /** Keeps the sum of two times within the 32 bits of TLC. */
     private static final long MAX_LEASE_TICKS = 1_000_000_000;
+
+    /** The statements of a {@code .cfg} file that would hide steps of the model, or replace a part of the check. */
+    private static final Pattern FALSIFYING =
+            Pattern.compile("\\b(?:(?:ACTION[_-])?CONSTRAINTS?|SYMMETRY|VIEW|INIT|NEXT"
+                    + "|SPECIFICATION)\\b|\\b(?:Next|vars)(?=\\s*(?:<-|=))");
+
+    private static final Pattern TOKEN = Pattern.compile("\\(\\*|\\*\\)|\\\\\\*|\"[^\"*\\n]*\"|(?s:.)");
+    private static final Pattern IMPORTS =
+            Pattern.compile("(?<!==\\s{0,40}|LOCAL\\s{1,9})\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+){0,99})");
 
     private final String module;
     private final String description;
@@ -53,7 +66,50 @@ public final class Mapping {
                 files.put(each.getFileName().toString(), text(each));
             }
         }
-        return new Mapping(module, name, files, text(file.resolveSibling(module + ".cfg")), KernelRecording::new);
+        String configuration = text(file.resolveSibling(module + ".cfg"));
+        Matcher falsifying = FALSIFYING.matcher(code(configuration));
+        if (falsifying.find()) {
+            throw new IllegalArgumentException(module + ".cfg sets " + falsifying.group()
+                    + ", which would falsify the verdict; keep only the constants in this file");
+        }
+        return new Mapping(module, name, files, configuration, KernelRecording::new);
+    }
+
+    /** Returns a module or configuration without its comments, which may be nested, and without its strings. */
+    private static String code(String text) {
+        StringBuilder code = new StringBuilder();
+        int depth = 0;
+        boolean inLineComment = false;
+        for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+            String next = token.group();
+            inLineComment = inLineComment ? !next.equals("\n") : depth == 0 && next.equals("\\*");
+            depth += inLineComment ? 0 : next.equals("(*") ? 1 : depth > 0 && next.equals("*)") ? -1 : 0;
+            code.append(depth > 0 || inLineComment || next.length() > 1 ? " " : next);
+        }
+        return code.toString().replaceFirst("(?s)====.*", "");
+    }
+
+    /** Whether the mapping, or a module that it extends, has a definition that begins as this pattern says. */
+    boolean defines(String pattern) {
+        Pattern definition = Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern);
+        List<String> modules = new ArrayList<>(List.of(module));
+        for (int i = 0; i < modules.size(); i++) {
+            String code = code(files.getOrDefault(modules.get(i) + ".tla", ""));
+            if (definition.matcher(code).find()) {
+                return true;
+            }
+            IMPORTS.matcher(code)
+                    .results()
+                    .flatMap(found -> Stream.of(found.group(1).split("\\s*,\\s*")))
+                    .filter(other -> !modules.contains(other))
+                    .forEach(modules::add);
+        }
+        return false;
+    }
+
+    /** Whether the model has an action {@code Next}, against which each step is checked. */
+    public boolean hasNext() {
+        return defines("Next\\s*==");
     }
 
     /** Reads the bytes as they are, in whatever encoding. */

@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +22,8 @@ public final class Validation {
     static final String MODULE = "Validation";
 
     private static final Pattern PROGRESS =
-            Pattern.compile("(?m)^\"run \\d+ event (\\d+) steps (\\d+) before (.*) ### after (.*)\"\\r?$");
+            Pattern.compile("(?m)^\"run \\d+ event (\\d+) steps (\\d+) moves (\\d+) refused (\\d+) extra \\{(.*?)}"
+                    + " before (.*) ### after (.*)\"\\r?$");
     private static final Pattern ERROR =
             Pattern.compile("(?m)^(Error:|\\*\\*\\* ?(Parse )?Error|Semantic error|Lexical|Cannot find)");
     private static final int ERROR_LINES = 15;
@@ -39,10 +42,11 @@ public final class Validation {
      * The verdict on a run.
      *
      * @param events the number of accepted events, without those that cannot concern the model
+     * @param steps the fewest steps that change the model and explain these events
      * @param lines why it is rejected or incomplete; empty if it is accepted
-     * @param violation the first property that the simulator found violated; null if none
+     * @param violation the first property or expectation that the simulator found violated; null if none
      */
-    public record Verdict(String name, Result result, int events, List<String> lines, String violation) {}
+    public record Verdict(String name, Result result, int events, int steps, List<String> lines, String violation) {}
 
     private record Run(String name, List<Recording.Event> events, String outside, String violation) {}
 
@@ -50,6 +54,7 @@ public final class Validation {
     private final List<Run> runs = new ArrayList<>();
     private final Map<String, Long> limits = new TreeMap<>();
     private long events;
+    private String extraSteps = "";
 
     /** Creates a validation without runs. */
     public Validation(Mapping mapping) {
@@ -64,7 +69,7 @@ public final class Validation {
     public void add(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
         Recording recording = mapping.newRecording();
         ScenarioRun.Outcome outcome = simulation.apply(recording);
-        String violation = outcome.violations().isEmpty() ? null : outcome.firstFailure();
+        String violation = outcome.held() ? null : outcome.firstFailure();
         Run run = new Run(name, recording.events(), recording.outside().orElse(null), violation);
         events += 1 + run.events().size();
         if (events > Recording.MAX_EVENTS) {
@@ -78,11 +83,12 @@ public final class Validation {
     /**
      * Writes the modules to a directory, runs TLC there, and returns a verdict for each run.
      *
+     * @param waiting is offered a line of progress several times a second
      * @throws IllegalArgumentException if TLC reports an error, such as one in a user's mapping
      */
-    public List<Verdict> check(Tlc tlc, Path directory) throws IOException {
+    public List<Verdict> check(Tlc tlc, Path directory, Consumer<Supplier<String>> waiting) throws IOException {
         write(directory);
-        String output = tlc.run(directory, MODULE);
+        String output = tlc.run(directory, MODULE, waiting);
         // a model with several initial states prints the same report for each
         List<MatchResult> progress =
                 PROGRESS.matcher(output).results().limit(runs.size()).toList();
@@ -98,8 +104,14 @@ public final class Validation {
         List<Verdict> verdicts = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
             verdicts.add(verdict(runs.get(i), progress.get(i)));
+            extraSteps = unquoted(progress.get(i).group(5)).replace("\"", "");
         }
         return verdicts;
+    }
+
+    /** The names of the mapping's {@code ExtraSteps} that the check has taken; empty if all steps were those of {@code Next}. */
+    public String extraSteps() {
+        return extraSteps;
     }
 
     private void write(Path directory) throws IOException {
@@ -119,13 +131,20 @@ public final class Validation {
                 MODULE + ".tla",
                 Mapping.resource("trace/" + MODULE + ".tla")
                         .replace("EXTENDS Mapping,", "EXTENDS " + mapping.module() + ",")
+                        .replace("TraceModelNext == Next", "TraceModelNext == " + (mapping.hasNext() ? "Next" : "TRUE"))
+                        .replace(
+                                "traceK) == <<>>",
+                                "traceK) == "
+                                        + (mapping.defines("ExtraSteps\\s*\\(")
+                                                ? "ExtraSteps(traceE, traceK)"
+                                                : "<<>>"))
                         .replace("TraceRuns == <<>>", data + "TraceRuns == <<" + String.join(", ", names) + ">>"));
         StringBuilder configuration = new StringBuilder(mapping.configuration()).append('\n');
         limits.forEach((constant, limit) -> configuration.append("CONSTANT " + constant + " = " + limit + "\n"));
         files.put(
                 MODULE + ".cfg",
                 configuration + "INIT TraceInit\nNEXT TraceNext\nCONSTRAINT TraceProgress\n"
-                        + "CHECK_DEADLOCK FALSE\n");
+                        + "VIEW TraceView\nCHECK_DEADLOCK FALSE\n");
         for (Map.Entry<String, String> file : files.entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), file.getValue(), StandardCharsets.ISO_8859_1);
         }
@@ -133,13 +152,14 @@ public final class Validation {
 
     private static Verdict verdict(Run run, MatchResult progress) {
         int accepted = Math.max(0, Integer.parseInt(progress.group(1)) - 1);
+        int steps = Integer.parseInt(progress.group(3));
         if (accepted < run.events().size()) {
             List<String> lines = rejection(run.events().get(accepted), progress);
-            return new Verdict(run.name(), Result.REJECTED, accepted, lines, run.violation());
+            return new Verdict(run.name(), Result.REJECTED, accepted, steps, lines, run.violation());
         }
         return run.outside() == null
-                ? new Verdict(run.name(), Result.ACCEPTED, accepted, List.of(), run.violation())
-                : new Verdict(run.name(), Result.INCOMPLETE, accepted, List.of(run.outside()), run.violation());
+                ? new Verdict(run.name(), Result.ACCEPTED, accepted, steps, List.of(), run.violation())
+                : new Verdict(run.name(), Result.INCOMPLETE, accepted, steps, List.of(run.outside()), run.violation());
     }
 
     private static List<String> rejection(Recording.Event event, MatchResult progress) {
@@ -154,9 +174,12 @@ public final class Validation {
         } else {
             lines.add("the states differ after " + describe(steps));
         }
-        lines.add("model before: " + unquoted(progress.group(3)));
+        if (progress.group(4).equals(progress.group(1))) {
+            lines.add("the mapping has a step here that is no step of Next, nor one of its ExtraSteps");
+        }
+        lines.add("model before: " + unquoted(progress.group(6)));
         if (taken > 0 && !steps.isEmpty()) {
-            lines.add("model after:  " + unquoted(progress.group(4)));
+            lines.add("model after:  " + unquoted(progress.group(7)));
         }
         Object lease = event.fields().get("lease");
         lines.add("kernel after: " + Tla.of(event.fields().get("state")) + (lease == null ? "" : ", lease " + lease));

@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +64,117 @@ class ValidateCommandIT extends CommandTest {
                 .contains("at 2.000000 s on n1: the model has no disks that lose durable records")
                 .contains("0 of 1 runs accepted, 0 rejected, 1 not checked to the end");
         assertThat(kept.resolve("Validation.tla")).content().contains("\"Activate\"");
+    }
+
+    /** Validates a short run with a model that counts, and a mapping whose further lines are separated by semicolons. */
+    private int validateCounter(String lines, String configuration) throws IOException {
+        Files.writeString(folder.resolve("Counter.tla"), """
+                ---- MODULE Counter ----
+                EXTENDS Naturals
+                VARIABLE n
+                vars == n
+                Init == n = 0
+                (* a comment (* with another *) has no
+                Next == FALSE *)
+                ====
+                """);
+        Files.writeString(
+                folder.resolve("Ones.tla"), "---- MODULE Ones ----\nEXTENDS Counter\nNext == n' = n + 1\n====");
+        Files.writeString(folder.resolve("Mine.cfg"), configuration);
+        Path mapping = Files.writeString(
+                folder.resolve("Mine.tla"),
+                "---- MODULE Mine ----\n" + lines.replace("; ", "\n") + "\nShow(e) == n\n====");
+        Path scenario = Files.writeString(
+                folder.resolve("short.yaml"),
+                "{ until: 1ms, cluster: { algorithm: chang-roberts, nodes: 2, heartbeat: off }, network: { latency: 5ms } }");
+        return sim("validate", scenario.toString(), "--mapping=" + mapping);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '#', quoteCharacter = '`', textBlock = """
+            Ones    # n' = n + 1 # k = 1 #                                           # 0 # explain them: 2
+            Ones    # n' = n + 2 # k = 1 #                                           # 1 # no step of Next
+            Ones    # n' = n + 2 # k = 1 # ExtraSteps(e, k) == [Two |-> n' = n + 2]  # 0 # the mapping declares: Two
+            Ones    # n' = n + 1 # TRUE  #                                           # 0 # warning: the model need not move
+            Ones    # n' = n     # k = 1 #                                           # 0 # warning: the model need not move
+            Counter # n' = n + 2 # k = 1 #                                           # 0 # warning: the model has no action Next
+            """)
+    void verdictIsNeverEmptyInSilence(String model, String step, String matches, String extra, int status, String said)
+            throws IOException {
+        String lines = "EXTENDS %s; Step(e, k) == k = 1 /\\ %s; Matches(e, k) == %s; %s"
+                .formatted(model, step, matches, extra == null ? "" : extra);
+
+        assertThat(validateCounter(lines, "\\* no CONSTRAINT here"))
+                .as("%s%s", out, err)
+                .isEqualTo(status);
+
+        assertThat(out + "" + err).contains(said);
+        assertThat(err.toString().contains("warning")).isEqualTo(said.contains("warning"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "CONSTRAINT Small, CONSTRAINT",
+        "ACTION_CONSTRAINTS Small, ACTION_CONSTRAINTS",
+        "SYMMETRY All, SYMMETRY",
+        "VIEW Part, VIEW",
+        "SPECIFICATION Spec, SPECIFICATION",
+        "CONSTANT Next <- Any, Next"
+    })
+    void configurationThatWouldFalsifyTheVerdictIsRefused(String configuration, String name) throws IOException {
+        assertThat(validateCounter("EXTENDS Ones", configuration)).isEqualTo(2);
+        assertThat(err.toString()).contains("Mine.cfg sets " + name + ",");
+    }
+
+    @Test
+    @EnabledOnOs({OS.LINUX, OS.MAC})
+    void longCheckShowsProgressAndLeavesNoFilesWhenItIsStopped() throws Exception {
+        Path mapping = Files.writeString(folder.resolve("Grow.tla"), """
+                ---- MODULE Grow ----
+                EXTENDS Sequences
+                VARIABLE vars
+                Init == vars = <<>>
+                Next == \\E x \\in {0, 1} : vars' = Append(vars, x)
+                Step(e, k) == Next
+                Matches(e, k) == TRUE
+                Show(e) == 0
+                ====
+                """);
+        Files.writeString(folder.resolve("Grow.cfg"), "");
+        Path temporary = Files.createDirectory(folder.resolve("tmp"));
+        Process command = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dpicocli.ansi=true",
+                        "-Djava.io.tmpdir=" + temporary,
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Launcher.class.getName(),
+                        "validate",
+                        "principal-returns",
+                        "--set=until=1s",
+                        "--mapping=" + mapping)
+                .redirectErrorStream(true)
+                .start();
+        try {
+            assertThat(command.inputReader().lines().anyMatch(line -> line.contains("states, at event")))
+                    .isTrue();
+            assertThat(temporary).isNotEmptyDirectory();
+        } finally {
+            command.toHandle().destroy();
+            command.waitFor();
+        }
+
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    /** Runs {@code sim} in a process of its own. */
+    static final class Launcher {
+        private Launcher() {}
+
+        public static void main(String[] arguments) {
+            System.exit(SimCommand.commandLine().execute(arguments));
+        }
     }
 
     @Test

@@ -74,11 +74,12 @@ class TraceValidationIT {
         for (Mutant mutant : mutants) {
             add(validation, mutant.settings(), mutant.seeds());
         }
-        List<Verdict> verdicts = validation.check(Tlc.find(null), directory);
+        List<Verdict> verdicts = validation.check(Tlc.find(null), directory, progress -> {});
         SoftAssertions softly = new SoftAssertions();
         for (Verdict verdict : verdicts.subList(0, SEEDS * variants.size())) {
             softly.assertThat(verdict.result()).as("%s", verdict).isEqualTo(Result.ACCEPTED);
             softly.assertThat(verdict.events()).as("%s", verdict).isPositive();
+            softly.assertThat(verdict.steps()).as("%s", verdict).isPositive();
         }
         for (Mutant mutant : mutants) {
             softly.assertThat(verdicts.stream()
@@ -88,6 +89,7 @@ class TraceValidationIT {
                     .as("%s", mutant)
                     .anyMatch(lines -> lines.contains(mutant.rejection()));
         }
+        softly.assertThat(validation.extraSteps()).isEqualTo(variants.get(0).startsWith(DATABASE) ? "Advance" : "");
         softly.assertAll();
     }
 

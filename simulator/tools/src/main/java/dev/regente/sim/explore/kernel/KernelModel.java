@@ -130,7 +130,22 @@ public final class KernelModel implements Model<SystemState> {
         for (int node = 0; node < size; node++) {
             facts.add(state.node(node).fact);
         }
-        return checks.judge(state.checks.what(), facts);
+        List<BrokenProperty> broken = checks.judge(state.checks.what(), facts);
+        List<BrokenProperty> atEnd = checks.judgeEnd(state.checks.what());
+        return broken.isEmpty() && !atEnd.isEmpty() && hasEnded(state) ? atEnd : broken;
+    }
+
+    private boolean hasEnded(SystemState state) {
+        for (int node = 0; node < size; node++) {
+            NodeState here = state.node(node).state;
+            if (here.up()
+                    && !(here.timers().isEmpty()
+                            && here.pending().isEmpty()
+                            && state.messages.next(node).isEmpty())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     // ------------------------------------------------------------------ actions

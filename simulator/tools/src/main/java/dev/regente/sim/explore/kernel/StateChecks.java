@@ -41,4 +41,9 @@ public interface StateChecks {
     default List<BrokenProperty> judge(Object memory, List<Object> facts) {
         return List.of();
     }
+
+    /** Returns what is violated if a run ends with this memory: no message, timer or write is left. */
+    default List<BrokenProperty> judgeEnd(Object memory) {
+        return List.of();
+    }
 }

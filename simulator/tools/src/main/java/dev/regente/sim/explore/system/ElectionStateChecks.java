@@ -13,8 +13,12 @@ import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
 import dev.regente.sim.explore.kernel.Step;
 import dev.regente.sim.explore.search.BrokenProperty;
+import dev.regente.sim.scenario.Proposition;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -42,11 +46,29 @@ public final class ElectionStateChecks implements StateChecks {
     /** The holders by token, and the nodes that claim to lead now, with their tokens. */
     private record Memory(Map<Long, Holder> held, Map<NodeId, Long> open) {}
 
+    /** The properties that are checked at every level. */
+    static final Set<String> ALWAYS =
+            Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices", "acks-only-grow");
+
     private final AtOnce atOnce;
+    private final List<Proposition> expected;
 
     /** Creates the checks of a cluster with this promise. */
     public ElectionStateChecks(AtOnce atOnce) {
+        this(atOnce, List.of());
+    }
+
+    /** Creates checks that report an expected property first, if one step violates several. */
+    ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) {
         this.atOnce = atOnce;
+        this.expected = expected;
+    }
+
+    /** Whether these checks find every violation of a proposition. */
+    boolean covers(Proposition what) {
+        return what.isCheck()
+                && (ALWAYS.contains(what.name())
+                        || (what.name().equals("one-leader-at-a-time") && atOnce != AtOnce.NOT_PROMISED));
     }
 
     @Override
@@ -93,7 +115,11 @@ public final class ElectionStateChecks implements StateChecks {
         }
         for (Notice notice : step.notices()) {
             if (notice instanceof ElectionNotice.Elected elected) {
-                elected(new Holder(node, step.after().life()), elected.token(), now, broken);
+                List<BrokenProperty> found = new ArrayList<>();
+                elected(new Holder(node, step.after().life()), elected.token(), now, found::add);
+                found.sort(Comparator.comparing(each ->
+                        expected.stream().noneMatch(what -> what.toString().equals(each.property()))));
+                found.forEach(broken);
             } else if (notice instanceof ElectionNotice.Revoked revoked
                     && !now.open().remove(node, revoked.token())) {
                 broken.accept(new BrokenProperty(

@@ -9,6 +9,7 @@ import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Units;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * The system to explore: one with a name, a scenario, or a moment of a recorded run.
@@ -25,8 +27,10 @@ import java.util.List;
  * @param scenario the lines of a scenario that came from a file; else empty
  * @param ownKernel whether the kernel is a class of the user's own
  * @param bounds the given bounds, completed by those of the system
+ * @param coverage what the model checks and uses of the scenario
  */
-public record ExploreTarget(String name, List<String> scenario, boolean ownKernel, Bounds bounds, Model<?> model) {
+public record ExploreTarget(
+        String name, List<String> scenario, boolean ownKernel, Bounds bounds, Model<?> model, Coverage coverage) {
     /** Copies the list. */
     public ExploreTarget {
         scenario = List.copyOf(scenario);
@@ -34,19 +38,29 @@ public record ExploreTarget(String name, List<String> scenario, boolean ownKerne
 
     /** Finds an explorable system, {@code RUN-FILE@TIME}, a scenario file or a bundled scenario. */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
+        return find(name, bounds, what -> true);
+    }
+
+    private static ExploreTarget find(String name, Bounds bounds, Predicate<Proposition> wanted) throws IOException {
         var system = Explorable.named(name);
         if (system.isPresent()) {
             Bounds all = bounds.or(system.get().standard());
-            return new ExploreTarget(name, List.of(), false, all, system.get().open(all));
+            return new ExploreTarget(name, List.of(), false, all, system.get().open(all), Coverage.NONE);
         }
         int at = name.lastIndexOf('@');
         if (at > 0 && Files.isRegularFile(Path.of(name.substring(0, at)))) {
             RunFile file = RunFiles.load(Path.of(name.substring(0, at)));
             Bounds all = bounds.or(ScenarioModels.standard(file.scenario()));
             long nanos = Units.nanos(name.substring(at + 1));
-            KernelModel model = ScenarioModels.from(file, nanos, all);
+            Coverage coverage = Coverage.of(file.scenario(), all, wanted);
+            KernelModel model = ScenarioModels.from(file, nanos, all, coverage.checked());
             return new ExploreTarget(
-                    name, List.of(), Algorithms.namesKernelClass(file.scenario().cluster()), model.bounds(), model);
+                    name,
+                    List.of(),
+                    Algorithms.namesKernelClass(file.scenario().cluster()),
+                    model.bounds(),
+                    model,
+                    coverage);
         }
         ScenarioSource source;
         try {
@@ -56,27 +70,32 @@ public record ExploreTarget(String name, List<String> scenario, boolean ownKerne
             throw new ScenarioException(e.getMessage() + "; to be explored there is also " + names);
         }
         boolean file = Files.isRegularFile(Path.of(name));
-        return open(source, file ? source.text().lines().toList() : List.of(), bounds);
+        return open(source, file ? source.text().lines().toList() : List.of(), bounds, wanted);
     }
 
     /** Returns the system of a counterexample file. */
     public static ExploreTarget of(ExploreFile file) throws IOException {
+        // another expectation could end the replay before its last step
+        Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
         if (file.scenario().isEmpty()) {
-            return find(file.system(), file.bounds());
+            return find(file.system(), file.bounds(), wanted);
         }
         String text = String.join("\n", file.scenario()) + "\n";
-        return open(new ScenarioSource("the scenario in the file", text), file.scenario(), file.bounds());
+        return open(new ScenarioSource("the scenario in the file", text), file.scenario(), file.bounds(), wanted);
     }
 
-    private static ExploreTarget open(ScenarioSource source, List<String> lines, Bounds bounds) {
+    private static ExploreTarget open(
+            ScenarioSource source, List<String> lines, Bounds bounds, Predicate<Proposition> wanted) {
         Scenario scenario = source.scenario();
         Bounds all = bounds.or(ScenarioModels.standard(scenario));
+        Coverage coverage = Coverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();
         return new ExploreTarget(
                 source.name(),
                 hasFiles ? ScenarioYaml.write(scenario).lines().toList() : lines,
                 Algorithms.namesKernelClass(scenario.cluster()),
                 all,
-                ScenarioModels.open(scenario, all));
+                ScenarioModels.open(scenario, all, coverage.checked()),
+                coverage);
     }
 }

@@ -18,6 +18,7 @@ import dev.regente.sim.explore.kernel.NodeState;
 import dev.regente.sim.explore.kernel.StateChecks;
 import dev.regente.sim.explore.system.ElectionStateChecks.AtOnce;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -35,8 +36,13 @@ final class ScenarioCluster implements ExploredCluster {
     private final StateChecks checks;
     private final int terms;
 
-    /** @param terms the highest term that a node may promise */
-    ScenarioCluster(Scenario scenario, int terms) {
+    /**
+     * Creates the cluster.
+     *
+     * @param terms the highest term that a node may promise
+     * @param goals the expectations to check
+     */
+    ScenarioCluster(Scenario scenario, int terms, Expect.Goals goals) {
         this.scenario = scenario;
         this.program = program();
         this.terms = terms;
@@ -51,10 +57,10 @@ final class ScenarioCluster implements ExploredCluster {
         this.confirms =
                 parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof RegisterKernel;
         this.connected = !program.connections(first, nodes()).isEmpty();
-        this.checks = new ElectionStateChecks(
-                !confirms
-                        ? AtOnce.STYLED
-                        : scenario.cluster().safety().equals("leased") ? AtOnce.LEASED : AtOnce.NOT_PROMISED);
+        AtOnce atOnce = !confirms
+                ? AtOnce.STYLED
+                : scenario.cluster().safety().equals("leased") ? AtOnce.LEASED : AtOnce.NOT_PROMISED;
+        this.checks = ExpectedChecks.of(new ElectionStateChecks(atOnce, goals.always()), goals, nodes(), this::type);
     }
 
     private Program program() {

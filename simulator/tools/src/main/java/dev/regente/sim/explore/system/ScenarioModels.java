@@ -24,26 +24,33 @@ public final class ScenarioModels {
 
     /** Returns the default bounds of a scenario: for the kernel of the library, one crash and one restart. */
     public static Bounds standard(Scenario scenario) {
-        return new ScenarioCluster(scenario, 1).confirms()
-                ? Bounds.NONE.with(Bound.CRASHES, 1).with(Network.SET)
-                : Bounds.NONE;
+        return confirms(scenario) ? Bounds.NONE.with(Bound.CRASHES, 1).with(Network.SET) : Bounds.NONE;
+    }
+
+    static boolean confirms(Scenario scenario) {
+        return new ScenarioCluster(scenario, 1, Expect.Goals.NONE).confirms();
     }
 
     /** Returns the state space of a scenario within these bounds. */
     public static KernelModel open(Scenario scenario, Bounds bounds) {
+        return open(
+                scenario, bounds, Coverage.of(scenario, bounds, what -> true).checked());
+    }
+
+    static KernelModel open(Scenario scenario, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.TERMS) < 1) {
             throw new ScenarioException(
                     "terms is at least 1: the first election is held before the exploration begins");
         }
-        return model(adapted(scenario, bounds).arranged(), bounds, null);
+        return model(adapted(scenario, bounds).arranged(), bounds, goals, null);
     }
 
-    private static KernelModel model(Scenario scenario, Bounds bounds, ClusterSnapshot snapshot) {
+    private static KernelModel model(Scenario scenario, Bounds bounds, Expect.Goals goals, ClusterSnapshot snapshot) {
         long jump = bounds.get(Bound.TICK_MILLIS) * 1_000_000L;
         long half =
                 Math.max(scenario.cluster().timeoutNanos(), scenario.cluster().leaseNanos()) / 2;
         return new KernelModel(
-                new ScenarioCluster(scenario, bounds.get(Bound.TERMS)),
+                new ScenarioCluster(scenario, bounds.get(Bound.TERMS), goals),
                 bounds,
                 bounds.network() == null ? Network.MULTISET : bounds.network(),
                 jump > 0 ? jump : half,
@@ -66,21 +73,21 @@ public final class ScenarioModels {
     }
 
     /** Returns the states reachable from one moment of a recorded run, within these bounds. */
-    static KernelModel from(RunFile file, long atNanos, Bounds bounds) {
+    static KernelModel from(RunFile file, long atNanos, Bounds bounds, Expect.Goals goals) {
         if (bounds.get(Bound.NODES) > 0 || !bounds.without().isEmpty()) {
             throw new ScenarioException("the nodes and the rules are those of the recorded run");
         }
-        ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1);
+        ScenarioCluster cluster = new ScenarioCluster(file.scenario(), 1, goals);
         ClusterSnapshot moment = RunMoment.of(file, atNanos, cluster);
         int reached = highestTerm(moment);
         if (!bounds.numbers().containsKey(Bound.TERMS)) {
-            return model(file.scenario(), bounds.with(Bound.TERMS, reached + 1), moment);
+            return model(file.scenario(), bounds.with(Bound.TERMS, reached + 1), goals, moment);
         }
         if (bounds.get(Bound.TERMS) < reached) {
             // no step would be within the bounds, and all properties would seem to hold
             throw new ScenarioException("terms is at least " + reached + " here: the run has reached that term");
         }
-        return model(file.scenario(), bounds, moment);
+        return model(file.scenario(), bounds, goals, moment);
     }
 
     private static int highestTerm(ClusterSnapshot moment) {

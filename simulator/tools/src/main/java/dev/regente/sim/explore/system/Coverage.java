@@ -1,0 +1,68 @@
+package dev.regente.sim.explore.system;
+
+import dev.regente.sim.explore.Bound;
+import dev.regente.sim.explore.Bounds;
+import dev.regente.sim.explore.Network;
+import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.Proposition;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * How much of a scenario a search covers.
+ *
+ * @param checked the expectations that it checks
+ * @param unchecked the other expectations, each with its key
+ * @param unused the keys that the scenario sets and the search does not use
+ */
+public record Coverage(Expect.Goals checked, List<String> unchecked, List<String> unused) {
+
+    /** The coverage of a system that has no scenario. */
+    static final Coverage NONE = new Coverage(Expect.Goals.NONE, List.of(), List.of());
+
+    private static final List<String> UNUSED = List.of(
+            "until", "warm-up", "cluster.detector", "network", "clocks", "storage", "faults", "workload", "sweep");
+
+    /** Returns what a search within these bounds covers, if it checks only the wanted expectations. */
+    static Coverage of(Scenario scenario, Bounds bounds, Predicate<Proposition> wanted) {
+        Scenario.Cluster cluster = scenario.cluster();
+        boolean resized = bounds.get(Bound.NODES) > 0;
+        boolean calm = scenario.faults().isEmpty()
+                && bounds.network() != Network.SET
+                && Stream.of(
+                                Bound.CRASHES,
+                                Bound.LOSSES,
+                                Bound.DUPLICATES,
+                                Bound.WIPES,
+                                Bound.RETURNS,
+                                Bound.LINKS,
+                                Bound.TICKS)
+                        .allMatch(bound -> bounds.get(bound) == 0);
+        Expect.Goals all = scenario.expect().at(cluster.safety());
+        // among other nodes, an expectation that names one has another meaning
+        Expect.Goals checked = ExpectedChecks.checkable(
+                all, wanted.and(what -> !resized || what.named().isEmpty()), calm);
+        List<String> unchecked = new ArrayList<>();
+        all.always().stream()
+                .filter(what -> !checked.always().contains(what))
+                .forEach(what -> unchecked.add("expect.always: " + what));
+        all.eventually()
+                .forEach(goal -> unchecked.add("expect.eventually: " + goal.what()
+                        + (checked.eventually().contains(goal)
+                                ? ", as to its time limit and to runs that never end"
+                                : "")));
+        all.leadsTo().forEach(goal -> unchecked.add("expect.leads-to: " + goal));
+        all.sometimes().forEach(goal -> unchecked.add("expect.sometimes: " + goal));
+        all.leaderAt().forEach(goal -> unchecked.add("expect.leader-at: " + goal));
+        all.holdsAt().forEach(goal -> unchecked.add("expect.holds-at: " + goal));
+        List<String> unused = new ArrayList<>(UNUSED);
+        unused.addAll(cluster.shuffled() ? List.of() : List.of("seed"));
+        unused.addAll(resized ? List.of("cluster.ids", "cluster.down", "cluster.starters") : List.of());
+        unused.addAll(resized || ScenarioModels.confirms(scenario) ? List.of("cluster.initial-leader") : List.of());
+        return new Coverage(checked, List.copyOf(unchecked), ScenarioFormat.given(scenario, unused));
+    }
+}

@@ -1,0 +1,256 @@
+package dev.regente.sim.explore.system;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.explore.kernel.NodeState;
+import dev.regente.sim.explore.kernel.StateChecks;
+import dev.regente.sim.explore.kernel.Step;
+import dev.regente.sim.explore.search.BrokenProperty;
+import dev.regente.sim.scenario.Expect;
+import dev.regente.sim.scenario.Proposition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Adds the expectations of a scenario to the checks of an election. As in a simulated run, they are evaluated on what
+ * the nodes have published. That is part of the state only if an expectation needs it.
+ */
+final class ExpectedChecks implements StateChecks {
+
+    private static final Set<String> ABOUT_STATES = Set.of(
+            "leads",
+            "follows",
+            "disagree",
+            "leaderless",
+            "up",
+            "agreed-leader",
+            "no-leader",
+            "two-self-styled-leaders",
+            "one-leader-at-a-time",
+            "conflicting-views",
+            "one-view",
+            "dead-leader-followed",
+            "lead-without-term",
+            "lead-without-end");
+    private static final Set<String> ABOUT_STEPS = Set.of("elected", "revoked", "sent", "leader-changes");
+    private static final long NO_END = Long.MAX_VALUE;
+
+    /** What a running process has published; its leader is 0 for none, and its token is -1 unless it is elected. */
+    private record View(int leader, long token, long untilNanos) {}
+
+    /**
+     * The memory of the election's checks, and that of the expectations.
+     *
+     * @param elections counted only as far as an expectation asks
+     * @param failed the expectations that a step has violated
+     * @param waiting the goals of {@code eventually} that have not been true yet
+     */
+    private record Memory(
+            Object election, Map<NodeId, View> views, int elections, List<String> failed, List<String> waiting) {}
+
+    private record Fact(Object election, long clock) {}
+
+    private final ElectionStateChecks election;
+    private final Expect.Goals goals;
+    private final List<Proposition> always;
+    private final List<NodeId> nodes;
+    private final Function<Object, String> types;
+    private final int countedElections;
+
+    private ExpectedChecks(
+            ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
+        this.election = election;
+        this.goals = goals;
+        this.always =
+                goals.always().stream().filter(what -> !election.covers(what)).toList();
+        this.nodes = nodes;
+        this.types = types;
+        this.countedElections = always.stream()
+                .filter(what -> what.name().equals("leader-changes"))
+                .mapToInt(what -> what.count(0))
+                .max()
+                .orElse(0);
+    }
+
+    /**
+     * Returns the checks of an election with these goals, which {@link #checkable} has chosen.
+     *
+     * @param types returns the type of a message
+     */
+    static StateChecks of(
+            ElectionStateChecks election, Expect.Goals goals, List<NodeId> nodes, Function<Object, String> types) {
+        ExpectedChecks checks = new ExpectedChecks(election, goals, nodes, types);
+        return checks.always.isEmpty() && goals.eventually().isEmpty() ? election : checks;
+    }
+
+    /**
+     * Returns the wanted goals that have a meaning without time.
+     *
+     * @param calm whether no faults happen, so that a run must reach the goals of {@code eventually} before it ends
+     */
+    static Expect.Goals checkable(Expect.Goals all, Predicate<Proposition> wanted, boolean calm) {
+        List<Proposition> always = all.always().stream()
+                .filter(wanted)
+                .filter(what -> ABOUT_STATES.contains(what.name())
+                        || (what.negated() ? ABOUT_STEPS : ElectionStateChecks.ALWAYS).contains(what.name()))
+                .toList();
+        List<Expect.Eventually> eventually = all.eventually().stream()
+                .filter(goal -> calm
+                        && wanted.test(goal.what())
+                        && ABOUT_STATES.contains(goal.what().name()))
+                .toList();
+        return new Expect.Goals(always, eventually, List.of(), List.of(), List.of(), List.of());
+    }
+
+    @Override
+    public Object begin() {
+        List<String> waiting =
+                goals.eventually().stream().map(goal -> goal.what().toString()).toList();
+        return new Memory(election.begin(), Map.of(), 0, List.of(), waiting);
+    }
+
+    @Override
+    public boolean concerns(Step step) {
+        return election.concerns(step)
+                || step.kind() == Step.Kind.RESTART
+                || !step.notices().isEmpty()
+                || always.stream().anyMatch(what -> happens(what, step, 0));
+    }
+
+    @Override
+    public BrokenProperty check(Step step) {
+        return election.check(step);
+    }
+
+    @Override
+    public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+        Memory before = (Memory) memory;
+        Map<NodeId, View> views = new TreeMap<>(before.views());
+        switch (step.kind()) {
+            case CRASH, WIPE, RETURN -> views.remove(step.node());
+            case RESTART -> views.put(step.node(), new View(0, -1, NO_END));
+            default -> {}
+        }
+        step.notices().forEach(notice -> views.computeIfPresent(step.node(), (node, view) -> after(view, notice)));
+        long elected = step.notices().stream()
+                .filter(ElectionNotice.Elected.class::isInstance)
+                .count();
+        int elections = (int) Math.min(countedElections, before.elections() + elected);
+        List<String> failed = new ArrayList<>(before.failed());
+        always.stream().filter(what -> happens(what, step, elections)).forEach(what -> failed.add(what.toString()));
+        List<String> waiting = before.waiting().stream()
+                .filter(goal -> !holds(
+                        Proposition.parse(goal), views, node -> views.get(node).token() >= 0))
+                .toList();
+        return new Memory(election.after(before.election(), step, broken), views, elections, failed, waiting);
+    }
+
+    private static View after(View view, Notice notice) {
+        if (notice instanceof ElectionNotice.Elected elected) {
+            return new View(view.leader(), Math.max(0, elected.token()), view.untilNanos());
+        } else if (notice instanceof ElectionNotice.Revoked) {
+            return new View(view.leader(), -1, NO_END);
+        } else if (notice instanceof ElectionNotice.LeadUntil until) {
+            return new View(view.leader(), view.token(), until.untilNanos());
+        } else if (notice instanceof ElectionNotice.LeaderChanged changed) {
+            return new View(changed.leader() == null ? 0 : changed.leader().number(), view.token(), view.untilNanos());
+        }
+        return view;
+    }
+
+    /** Whether a step does what a negated proposition forbids. */
+    private boolean happens(Proposition what, Step step, int elections) {
+        return switch (what.name()) {
+            case "elected" -> publishes(step, ElectionNotice.Elected.class, what.node(0));
+            case "revoked" -> publishes(step, ElectionNotice.Revoked.class, what.node(0));
+            case "leader-changes" -> elections >= what.count(0);
+            case "sent" ->
+                step.sent().stream()
+                        .anyMatch(sent -> what.messages().matches(step.node(), sent.to(), types.apply(sent.message())));
+            default -> false;
+        };
+    }
+
+    private static boolean publishes(Step step, Class<?> notice, NodeId node) {
+        return (node == null || node.equals(step.node()))
+                && step.notices().stream().anyMatch(notice::isInstance);
+    }
+
+    @Override
+    public Object fact(NodeState node, Kernel<?> kernel) {
+        return new Fact(election.fact(node, kernel), node.clock());
+    }
+
+    @Override
+    public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+        Memory now = (Memory) memory;
+        List<BrokenProperty> broken = new ArrayList<>(election.judge(
+                now.election(),
+                facts.stream().map(fact -> ((Fact) fact).election()).toList()));
+        Predicate<NodeId> leads = node -> now.views().get(node).token() >= 0
+                && ((Fact) facts.get(nodes.indexOf(node))).clock()
+                        < now.views().get(node).untilNanos();
+        for (Proposition what : always) {
+            if (ABOUT_STATES.contains(what.name())
+                    ? !holds(what, now.views(), leads)
+                    : now.failed().contains(what.toString())) {
+                broken.add(new BrokenProperty(what.toString(), "must always hold"));
+            }
+        }
+        return broken;
+    }
+
+    @Override
+    public List<BrokenProperty> judgeEnd(Object memory) {
+        return ((Memory) memory)
+                .waiting().stream()
+                        .map(goal -> new BrokenProperty(
+                                goal, "must hold eventually, and no message, timer or write is left"))
+                        .toList();
+    }
+
+    private static boolean holds(Proposition what, Map<NodeId, View> views, Predicate<NodeId> leads) {
+        List<NodeId> leaders = views.keySet().stream().filter(leads).toList();
+        List<Integer> followed =
+                views.values().stream().map(View::leader).distinct().toList();
+        long sides = followed.stream().filter(leader -> leader != 0).count();
+        return what.negated()
+                != switch (what.name()) {
+                    case "leads" -> leaders.contains(what.node(0));
+                    case "follows" -> follows(views, what.node(0), what.count(1));
+                    case "disagree" ->
+                        follows(views, what.node(0), what.count(1)) && follows(views, what.node(2), what.count(3));
+                    case "leaderless" -> follows(views, what.node(0), 0);
+                    case "up" -> views.containsKey(what.node(0));
+                    case "agreed-leader" ->
+                        leaders.stream()
+                                .filter(leader ->
+                                        what.node(0) == null || what.node(0).equals(leader))
+                                .anyMatch(leader -> followed.equals(List.of(leader.number())));
+                    case "no-leader" -> leaders.isEmpty();
+                    case "two-self-styled-leaders" -> leaders.size() > 1;
+                    case "one-leader-at-a-time" -> leaders.size() < 2;
+                    case "conflicting-views" -> sides > 1;
+                    case "one-view" -> sides < 2;
+                    case "dead-leader-followed" ->
+                        followed.stream().anyMatch(leader -> leader != 0 && !views.containsKey(NodeId.of(leader)));
+                    case "lead-without-term" ->
+                        leaders.stream().anyMatch(leader -> views.get(leader).token() == 0);
+                    case "lead-without-end" ->
+                        leaders.stream().anyMatch(leader -> views.get(leader).untilNanos() == NO_END);
+                    default -> throw new IllegalStateException(what + " is not about a state");
+                };
+    }
+
+    private static boolean follows(Map<NodeId, View> views, NodeId node, int leader) {
+        return views.containsKey(node) && views.get(node).leader() == leader;
+    }
+}
