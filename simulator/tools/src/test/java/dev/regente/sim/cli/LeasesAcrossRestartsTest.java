@@ -1,0 +1,72 @@
+package dev.regente.sim.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Leases never overlap when leaders and voters restart, and they do if a restarted voter does not wait. */
+@Tag("slow")
+class LeasesAcrossRestartsTest extends CommandTest {
+
+    @TempDir
+    Path folder;
+
+    private String scenario(String name) throws IOException {
+        try (InputStream in = getClass().getResourceAsStream("/leases/" + name + ".yaml")) {
+            return Files.write(folder.resolve(name + ".yaml"), in.readAllBytes())
+                    .toString();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "renewal, [], 0", "renewal, [quarantine], 1",
+        "release, [], 0", "release, [quarantine], 1",
+        "incarnation, [], 0", "incarnation, [quarantine], 1",
+        "database, [], 0"
+    })
+    void sweep(String name, String without, int status) throws IOException {
+        String algorithms = name.equals("database") ? "database" : "bully,ring";
+        String seeds = Boolean.getBoolean("regente.long") ? "1..1000" : "1..60";
+
+        int result = sim(
+                "sweep",
+                scenario(name),
+                "--vary=cluster.algorithm=" + algorithms,
+                "--vary=cluster.without=" + without,
+                "--seeds=" + seeds,
+                "--out=" + folder);
+
+        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+    }
+
+    /** A voter has just restarted, and hears only a rival of the leader whose lease it has renewed. */
+    @ParameterizedTest
+    @CsvSource({"[], 0, all held", "[quarantine], 1, VIOLATED: one-leader-at-a-time"})
+    void search(String without, int status, String verdict) throws IOException {
+        Path run = folder.resolve("moment.run");
+        sim("run", scenario("moment"), "--set=cluster.without=" + without, "--record=" + run);
+
+        int result = sim(
+                "explore",
+                "--explore-from=" + run + "@2.02s",
+                "--network=fifo",
+                "--slow-disk=0",
+                "--timers=2",
+                "--crashes=0",
+                "--ticks=1",
+                "--tick-millis=500",
+                "--require-complete",
+                "--failures=" + folder);
+
+        assertThat(result).as("%s%s", out, err).isEqualTo(status);
+        assertThat(out.toString()).contains(verdict);
+    }
+}
