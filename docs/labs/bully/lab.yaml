@@ -19,28 +19,31 @@ tests:
     leader: highest
   - name: { en: the highest is down, pt: o maior está fora }
     hint:
-      en: Nobody above 4 answers, so 4 leads. Nodes 1 to 3 get an answer, which takes up to 300 ms, and never lead. A node that has an answer waits, and does not ask again.
-      pt: Ninguém acima de 4 responde; então 4 lidera. Os nós 1 a 3 recebem uma resposta, que leva até 300 ms, e nunca lideram. Um nó que tem uma resposta espera, e não pergunta de novo.
+      en: Nobody above 4 answers, so 4 leads. Nodes 1 to 3 get an answer, which takes up to 300 ms, and never lead. A node that has an answer waits, and does not ask again. One run has other times and other numbers. Only a timer wakes a node that gets no message (host.startTimer). All times are nanoseconds.
+      pt: Ninguém acima de 4 responde; então 4 lidera. Os nós 1 a 3 recebem uma resposta, que leva até 300 ms, e nunca lideram. Um nó que tem uma resposta espera, e não pergunta de novo. Uma execução tem outros tempos e outros números. Só um temporizador acorda um nó que não recebe mensagens (host.startTimer). Todos os tempos são em nanossegundos.
     points: 15
     scenario: down.yaml
     runs: 5
+    fixed: [times.yaml]
     leader: highest
     messages: 60
   - name: { en: the leader crashes, pt: o líder cai }
     hint:
-      en: Every node is told by linkDown when another one crashed. Who starts an election then?
-      pt: Cada nó é avisado por linkDown quando outro caiu. Quem começa então uma eleição?
+      en: Every node is told by linkDown when another one crashed. Who starts an election then? And when the next leader crashes?
+      pt: Cada nó é avisado por linkDown quando outro caiu. Quem começa então uma eleição? E quando o líder seguinte cai?
     points: 15
     scenario: crash.yaml
     runs: 5
+    fixed: [twice.yaml]
     leader: highest
   - name: { en: the node that answered crashes, pt: o nó que respondeu cai }
     hint:
-      en: Node 4 answers "I take over", and crashes before it leads. The others must not wait for ever, and node 3 leads, not 1 or 2.
-      pt: O nó 4 responde "eu assumo" e cai antes de liderar. Os outros não podem esperar para sempre, e quem lidera é o nó 3, não 1 ou 2.
+      en: Node 4 answers "I take over", and crashes before it leads. The others must not wait for ever, and node 3 leads, not 1 or 2. That may happen twice. Only a timer wakes a node that gets no message (host.startTimer). All times are nanoseconds.
+      pt: O nó 4 responde "eu assumo" e cai antes de liderar. Os outros não podem esperar para sempre, e quem lidera é o nó 3, não 1 ou 2. Isso pode acontecer duas vezes. Só um temporizador acorda um nó que não recebe mensagens (host.startTimer). Todos os tempos são em nanossegundos.
     points: 15
     scenario: answered.yaml
     runs: 5
+    fixed: [waits.yaml]
     leader: highest
   - name: { en: the highest returns, pt: o maior volta }
     hint:

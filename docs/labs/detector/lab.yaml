@@ -4,34 +4,38 @@ follows: trusted
 tests:
   - name: { en: nobody is suspected, pt: ninguém é suspeito }
     hint:
-      en: All nodes run, and all messages arrive within 20 ms. Each node sends a heartbeat to all others every setting.heartbeatNanos().
-      pt: Todos os nós estão de pé, e todas as mensagens chegam em até 20 ms. Cada nó manda um batimento a todos os outros a cada setting.heartbeatNanos().
+      en: All nodes run, and all messages arrive within 20 ms. Each node sends a heartbeat to all others every setting.heartbeatNanos(). One run has other times and other numbers. All times are nanoseconds.
+      pt: Todos os nós estão de pé, e todas as mensagens chegam em até 20 ms. Cada nó manda um batimento a todos os outros a cada setting.heartbeatNanos(). Uma execução tem outros tempos e outros números. Todos os tempos são em nanossegundos.
     points: 15
     runs: 2
+    fixed: [times.yaml]
     leader: highest
   - name: { en: a crash is noticed, pt: uma queda é notada }
     hint:
-      en: Each node publishes ElectionNotice.Suspected within a second, once, and follows the highest node that it does not suspect. That is the node itself if it hears nobody.
-      pt: Cada nó publica ElectionNotice.Suspected em até um segundo, uma vez, e segue o maior nó de que não suspeita. Se ele não ouve ninguém, é o próprio nó.
+      en: Each node publishes ElectionNotice.Suspected within a second, once, and follows the highest node that it does not suspect. That is the node itself if it hears nobody. A node that has never been heard is silent since the start.
+      pt: Cada nó publica ElectionNotice.Suspected em até um segundo, uma vez, e segue o maior nó de que não suspeita. Se ele não ouve ninguém, é o próprio nó. Um nó que nunca foi ouvido está em silêncio desde o início.
     points: 20
     scenario: [crash.yaml, alone.yaml]
     runs: 4
+    fixed: [absent.yaml]
     leader: highest
   - name: { en: a node that returns is trusted, pt: um nó que volta recebe confiança }
     hint:
-      en: A heartbeat from a suspected node shows that the suspicion was wrong, or is over. Publish ElectionNotice.Trusted, once.
-      pt: Um batimento de um nó suspeito mostra que a suspeita estava errada, ou acabou. Publique ElectionNotice.Trusted, uma vez.
+      en: A heartbeat from a suspected node shows that the suspicion was wrong, or is over. Publish ElectionNotice.Trusted, once. If the node falls silent again, it is suspected again.
+      pt: Um batimento de um nó suspeito mostra que a suspeita estava errada, ou acabou. Publique ElectionNotice.Trusted, uma vez. Se o nó se calar de novo, volta a ser suspeito.
     points: 15
     scenario: returns.yaml
     runs: 2
+    fixed: [again.yaml]
     leader: highest
   - name: { en: it learns from its errors, pt: ele aprende com seus erros }
     hint:
-      en: Node 5 is paused for 800 ms again and again. After a wrong suspicion, wait longer for that node from then on, at least half a timeout more.
-      pt: O nó 5 é pausado por 800 ms várias vezes. Depois de uma suspeita errada, espere mais por esse nó dali em diante, pelo menos meio timeout a mais.
+      en: Node 5 is paused for 800 ms again and again. After a wrong suspicion, wait longer for that node from then on, at least half a timeout more. That holds after each error, and for whom you follow too.
+      pt: O nó 5 é pausado por 800 ms várias vezes. Depois de uma suspeita errada, espere mais por esse nó dali em diante, pelo menos meio timeout a mais. Isso vale depois de cada erro, e também para quem você segue.
     points: 20
     scenario: slow.yaml
     runs: 2
+    fixed: [longer.yaml, more.yaml]
     leader: highest
   - name: { en: one slow node makes no other slow, pt: um nó lento não torna os outros lentos }
     hint:
@@ -43,11 +47,12 @@ tests:
     leader: highest
   - name: { en: some lost messages are no crash, pt: algumas mensagens perdidas não são uma queda }
     hint:
-      en: Three heartbeats of node 5 in a row are lost. A node is suspected when it is silent for longer than setting.timeoutNanos().
-      pt: Três batimentos seguidos do nó 5 se perdem. Um nó é suspeito quando fica em silêncio por mais de setting.timeoutNanos().
+      en: Three heartbeats of node 5 in a row are lost. A node is suspected when it is silent for longer than setting.timeoutNanos(). At its start a node suspects nobody, so it follows no node but the highest.
+      pt: Três batimentos seguidos do nó 5 se perdem. Um nó é suspeito quando fica em silêncio por mais de setting.timeoutNanos(). Ao iniciar, um nó não suspeita de ninguém; por isso não segue outro nó que não o maior.
     points: 10
     scenario: lost.yaml
     runs: 2
+    fixed: [begins.yaml]
     leader: highest
   - name: { en: two slow nodes and a crash, pt: dois nós lentos e uma queda }
     hint:

@@ -4,8 +4,8 @@ follows: leader
 tests:
   - name: { en: one leads and stays, pt: um lidera e fica }
     hint:
-      en: Publish LeadUntil after each lead(term) and after each answer, so that the lease is extended long before it ends. Heartbeats go out every setting.heartbeatNanos(), and one lost answer does not end a lease.
-      pt: Publique LeadUntil depois de cada lead(term) e de cada resposta, para que a concessão seja estendida muito antes de acabar. Os batimentos saem a cada setting.heartbeatNanos(), e uma resposta perdida não encerra uma concessão.
+      en: Publish LeadUntil after each lead(term) and after each answer, so that the lease is extended long before it ends. Heartbeats go out every setting.heartbeatNanos(), and one lost answer does not end a lease. All times are nanoseconds.
+      pt: Publique LeadUntil depois de cada lead(term) e de cada resposta, para que a concessão seja estendida muito antes de acabar. Os batimentos saem a cada setting.heartbeatNanos(), e uma resposta perdida não encerra uma concessão. Todos os tempos são em nanossegundos.
     points: 10
     scenario: [scenario.yaml, lost.yaml]
     runs: 10
@@ -48,11 +48,12 @@ tests:
     leader: agreed
   - name: { en: two of five are none, pt: dois de cinco não são }
     hint:
-      en: The leader hears only one other node. Until when do the promises of a majority last? When they have run out, it steps down, and waits for a leader like any node.
-      pt: O líder só ouve um outro nó. Até quando duram as promessas de uma maioria? Quando elas acabam, ele deixa a liderança, e espera um líder como qualquer nó.
+      en: The leader hears only one other node. Until when do the promises of a majority last? When they have run out, it steps down, and waits for a leader like any node. It also steps down if it has never had an answer, and if only half of the nodes are left.
+      pt: O líder só ouve um outro nó. Até quando duram as promessas de uma maioria? Quando elas acabam, ele deixa a liderança, e espera um líder como qualquer nó. Ele também deixa a liderança se nunca teve resposta, e se só resta metade dos nós.
     points: 10
     scenario: [split.yaml, alone.yaml]
     runs: 24
+    fixed: [unanswered.yaml, four.yaml]
   - name: { en: clocks that are wrong by 1 %, pt: relógios com erro de 1 % }
     hint:
       en: The clock of the leader is 1 % too slow, and that of a voter 1 % too fast. Whose timeout ends first?

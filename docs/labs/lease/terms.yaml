@@ -7,6 +7,8 @@ faults:
   - { at: 560ms, jump-clock: 1, by: 5s }
   - { at: 700ms, crash: 2 }
   - { at: 700ms, restart: 3 }
+  # a candidate that asks again must not reach node 3 in the first term
+  - { at: 0s, cut: 1->3, for: 1260ms }
   - { at: 1260ms, jump-clock: 1, by: 5s }
 expect:
   always: [not two-self-styled-leaders, not lead-without-end]

@@ -4,26 +4,30 @@ follows: leader
 tests:
   - name: { en: three nodes elect one, pt: três nós elegem um }
     hint:
-      en: Nodes wait for different times, so that one is a candidate first. It leads with two votes, in its term, and its heartbeats keep the others from becoming candidates. It sends them every setting.heartbeatNanos(), no more and no less, and one lost answer does not end its leadership.
-      pt: Os nós esperam tempos diferentes, para que um se candidate primeiro. Com dois votos ele lidera, no seu mandato, e seus batimentos impedem que os outros se candidatem. Ele os manda a cada setting.heartbeatNanos(), nem mais nem menos, e uma resposta perdida não encerra sua liderança.
+      en: Nodes wait for random times, so that one is a candidate first. It leads with two votes, in its term, and its heartbeats keep the others from becoming candidates. It sends them every setting.heartbeatNanos(), no more and no less, and one lost answer does not end its leadership. A new leader, too, waits a timeout for answers. One run has other times and other numbers. All times are nanoseconds.
+      pt: Os nós esperam tempos aleatórios, para que um se candidate primeiro. Com dois votos ele lidera, no seu mandato, e seus batimentos impedem que os outros se candidatem. Ele os manda a cada setting.heartbeatNanos(), nem mais nem menos, e uma resposta perdida não encerra sua liderança. Um novo líder também espera um timeout pelas respostas. Uma execução tem outros tempos e outros números. Todos os tempos são em nanossegundos.
     points: 10
     scenario: [scenario.yaml, lost.yaml]
     runs: 12
+    fixed: [times.yaml, first.yaml]
+    draws: true
     leader: agreed
   - name: { en: one vote in a term, pt: um voto em cada mandato }
     hint:
-      en: Nodes 1 and 2 do not hear each other, and ask node 3 in the same term. It votes for the first, and not for the second.
-      pt: Os nós 1 e 2 não se ouvem, e pedem o voto do nó 3 no mesmo mandato. Ele vota no primeiro, e não no segundo.
+      en: Nodes 1 and 2 do not hear each other, and ask node 3 in the same term. It votes for the first, and not for the second. A candidate has voted for itself, and that vote stays when it steps down. A candidate that has lost follows the winner.
+      pt: Os nós 1 e 2 não se ouvem, e pedem o voto do nó 3 no mesmo mandato. Ele vota no primeiro, e não no segundo. Um candidato votou em si mesmo, e esse voto continua quando ele deixa a liderança. Um candidato que perdeu segue o vencedor.
     points: 15
     scenario: rivals.yaml
     runs: 4
+    fixed: [together.yaml, former.yaml]
   - name: { en: a vote survives a crash, pt: um voto sobrevive a uma queda }
     hint:
-      en: Node 3 crashes as soon as it has sent its vote, and node 1 as soon as it leads. What they voted must be on disk by then, also the vote of a candidate for itself. Rule 2 says when a vote may be sent.
-      pt: O nó 3 cai assim que manda seu voto, e o nó 1 assim que lidera. Nesse momento os votos já devem estar no disco, também o que um candidato dá a si mesmo. A regra 2 diz quando um voto pode ser enviado.
+      en: Node 3 crashes as soon as it has sent its vote, and node 1 as soon as it leads. What they voted must be on disk by then, also the vote of a candidate for itself. Rule 2 says when a vote may be sent. That also holds if a candidate asks twice. A restarted node waits for a leader like any node.
+      pt: O nó 3 cai assim que manda seu voto, e o nó 1 assim que lidera. Nesse momento os votos já devem estar no disco, também o que um candidato dá a si mesmo. A regra 2 diz quando um voto pode ser enviado. Isso também vale se um candidato pede duas vezes. Um nó reiniciado espera por um líder como qualquer nó.
     points: 15
     scenario: crash.yaml
     runs: 12
+    fixed: [twice.yaml, restart.yaml]
   - name: { en: two candidates and a slow disk, pt: dois candidatos e um disco lento }
     hint:
       en: Node 3 votes in term 2 while its vote of term 1 is still being written. durable gets the number that host.persist returned. Which of the two votes is on disk?
@@ -40,25 +44,28 @@ tests:
     runs: 6
   - name: { en: the smaller side has no leader, pt: o lado menor não tem líder }
     hint:
-      en: Node 1 leads, and suddenly only node 2 answers. A leader that gets no answers from a majority for a timeout steps down. The three others elect a leader. In other runs, its followers are in a higher term, or their answers are from a lower one. Such answers do not count. After stepping down, it waits for a leader like any node.
-      pt: O nó 1 lidera, e de repente só o nó 2 responde. Um líder que não recebe respostas de uma maioria por um timeout deixa a liderança. Os outros três elegem um líder. Em outras execuções, seus seguidores estão em um mandato maior, ou as respostas deles são de um menor. Essas respostas não contam. Depois de deixar a liderança, ele espera um líder como qualquer nó.
+      en: Node 1 leads, and suddenly only node 2 answers. A leader that gets no answers from a majority for a timeout steps down. The three others elect a leader. In other runs, its followers are in a higher term, or their answers are from a lower one. Such answers do not count. After stepping down, it waits for a leader like any node. It sends no more heartbeats. A leader also steps down if it has never had an answer, if it leads for the second time, and if only half of the nodes are left.
+      pt: O nó 1 lidera, e de repente só o nó 2 responde. Um líder que não recebe respostas de uma maioria por um timeout deixa a liderança. Os outros três elegem um líder. Em outras execuções, seus seguidores estão em um mandato maior, ou as respostas deles são de um menor. Essas respostas não contam. Depois de deixar a liderança, ele espera um líder como qualquer nó. Ele não manda mais batimentos. Um líder também deixa a liderança se nunca teve resposta, se lidera pela segunda vez, e se só resta metade dos nós.
     points: 15
     scenario: [split.yaml, bridge.yaml, echo.yaml]
     runs: 12
+    fixed: [unanswered.yaml, again.yaml, four.yaml]
   - name: { en: an old vote does not count, pt: um voto antigo não conta }
     hint:
-      en: The vote of node 3 for term 1 arrives three seconds late. Node 1 is a candidate in a higher term by then, and alone.
-      pt: O voto do nó 3 para o mandato 1 chega três segundos atrasado. O nó 1 já é candidato em um mandato maior, e está sozinho.
+      en: The vote of node 3 for term 1 arrives three seconds late. Node 1 is a candidate in a higher term by then, and alone. Each term counts its votes anew, and a candidate of a lower term gets none.
+      pt: O voto do nó 3 para o mandato 1 chega três segundos atrasado. O nó 1 já é candidato em um mandato maior, e está sozinho. Cada mandato conta seus votos de novo, e um candidato de um mandato menor não recebe nenhum.
     points: 5
     scenario: late.yaml
     runs: 2
+    fixed: [terms.yaml, lower.yaml]
   - name: { en: an old leader wakes up, pt: um líder antigo acorda }
     hint:
-      en: Node 1 led in term 1 and was paused; node 2 leads now, in a higher term. Who follows whom when node 1 sends its next heartbeat?
-      pt: O nó 1 liderava no mandato 1 e foi pausado; agora o nó 2 lidera, em um mandato maior. Quem segue quem quando o nó 1 manda seu próximo batimento?
+      en: Node 1 led in term 1 and was paused; node 2 leads now, in a higher term. Who follows whom when node 1 sends its next heartbeat? In another run the leader is asked for its vote in a higher term. It steps down, and waits for a leader again.
+      pt: O nó 1 liderava no mandato 1 e foi pausado; agora o nó 2 lidera, em um mandato maior. Quem segue quem quando o nó 1 manda seu próximo batimento? Em outra execução pedem o voto do líder em um mandato maior. Ele deixa a liderança, e volta a esperar por um líder.
     points: 5
     scenario: pause.yaml
     runs: 4
+    fixed: [deposed.yaml]
     leader: agreed
   - name: { en: a node that joins late, pt: um nó que chega tarde }
     hint:

@@ -4,26 +4,29 @@ follows: heard
 tests:
   - name: { en: all follow the highest, pt: todos seguem o maior }
     hint:
-      en: All nodes send a heartbeat to all others every setting.heartbeatNanos(), no more and no less. After a timeout, node 5 leads.
-      pt: Todos os nós mandam um batimento a todos os outros a cada setting.heartbeatNanos(), nem mais nem menos. Depois de um timeout, o nó 5 lidera.
+      en: All nodes send a heartbeat to all others every setting.heartbeatNanos(), no more and no less. After a timeout, node 5 leads. One run has other times and other numbers. All times are nanoseconds.
+      pt: Todos os nós mandam um batimento a todos os outros a cada setting.heartbeatNanos(), nem mais nem menos. Depois de um timeout, o nó 5 lidera. Uma execução tem outros tempos e outros números. Todos os tempos são em nanossegundos.
     points: 15
     runs: 2
+    fixed: [times.yaml]
     leader: highest
   - name: { en: listen before you lead, pt: escute antes de liderar }
     hint:
-      en: The first heartbeats of node 5 are lost, and node 1 starts again later. A node that has just started has heard nobody yet; it listens for one timeout before it leads.
-      pt: Os primeiros batimentos do nó 5 se perdem, e o nó 1 recomeça mais tarde. Um nó que acabou de começar ainda não ouviu ninguém; ele escuta por um timeout antes de liderar.
+      en: The first heartbeats of node 5 are lost, and node 1 starts again later. A node that has just started has heard nobody yet; it listens for one timeout before it leads. So does the highest node, at each start, and it sends heartbeats meanwhile.
+      pt: Os primeiros batimentos do nó 5 se perdem, e o nó 1 recomeça mais tarde. Um nó que acabou de começar ainda não ouviu ninguém; ele escuta por um timeout antes de liderar. O maior nó também, a cada início, e enquanto isso manda batimentos.
     points: 15
     scenario: starts.yaml
     runs: 2
+    fixed: [listens.yaml]
     leader: highest
   - name: { en: the leader crashes, pt: o líder cai }
     hint:
-      en: Nobody tells a node that another one crashed. What does it no longer hear, and after which time?
-      pt: Ninguém avisa um nó de que outro caiu. O que ele deixa de ouvir, e depois de quanto tempo?
+      en: Nobody tells a node that another one crashed. What does it no longer hear, and after which time? A node that never starts has never been heard.
+      pt: Ninguém avisa um nó de que outro caiu. O que ele deixa de ouvir, e depois de quanto tempo? Um nó que nunca inicia nunca foi ouvido.
     points: 15
     scenario: crash.yaml
     runs: 2
+    fixed: [absent.yaml]
     leader: highest
   - name: { en: each side has a leader, pt: cada lado tem um líder }
     hint:
@@ -35,11 +38,12 @@ tests:
     leader: highest
   - name: { en: a node that hears nobody, pt: um nó que não ouve ninguém }
     hint:
-      en: No message reaches node 1 any more. When does it look whom it has heard, if not when a message arrives?
-      pt: Nenhuma mensagem chega mais ao nó 1. Quando ele olha quem ouviu, se não é quando chega uma mensagem?
+      en: No message reaches node 1 any more. When does it look whom it has heard, if not when a message arrives? In another run it hears nobody from the start, and later only node 2.
+      pt: Nenhuma mensagem chega mais ao nó 1. Quando ele olha quem ouviu, se não é quando chega uma mensagem? Em outra execução ele não ouve ninguém desde o início, e depois só o nó 2.
     points: 15
     scenario: alone.yaml
     runs: 2
+    fixed: [deaf.yaml]
     leader: highest
   - name: { en: some lost messages change nothing, pt: algumas mensagens perdidas não mudam nada }
     hint:

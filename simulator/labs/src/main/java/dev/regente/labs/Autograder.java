@@ -49,6 +49,8 @@ final class Autograder {
         } else {
             results.put("output", grade.problem() == null ? String.join("\n", grade.warnings()) : grade.remark(words));
         }
+        // the default is HTML, which would swallow "<identifier> expected"
+        results.put("output_format", "text").put("test_output_format", "text").put("test_name_format", "text");
         results.put("visibility", "visible").put("stdout_visibility", "hidden");
         ArrayNode tests = results.putArray("tests");
         for (Judge.Verdict verdict : grade.verdicts()) {
@@ -59,6 +61,7 @@ final class Autograder {
                     .put("score", verdict.points())
                     .put("max_score", test.points())
                     .put("output", verdict.passed() ? "" : failure(verdict, words))
+                    .put("output_format", "text")
                     .put("visibility", test.hidden() ? "hidden" : "visible");
         }
         Results.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(results));

@@ -153,7 +153,7 @@ final class GradeCommand extends LabCommand.Base {
                 Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
             grader.trustPython(trustsPython);
             if (!sandbox.isolates()) {
-                err().println(words.say("no-sandbox"));
+                err().println(words.say("no-sandbox") + " " + sandbox.remedy(words));
                 err().flush();
             }
             workers.all(judged.size(), i -> {

@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -103,20 +105,20 @@ final class Grader implements AutoCloseable {
 
     private Grade test(Submission submission, Program program) {
         try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
-            return test(submission, process, program.warnings());
+            return test(submission, lab, process, program.warnings());
         }
     }
 
     /** No scan of Python code can be relied on, so it runs only in the sandbox, unless the teacher has waived that. */
     private Grade test(Submission submission, PythonProgram program) throws Program.Unusable {
         if (!sandbox.isolates() && !trustsPython) {
-            throw Program.Unusable.question(words.say("python-needs-sandbox"));
+            throw Program.Unusable.question(words.say("python-needs-sandbox", sandbox.remedy(words)));
         }
         try (PythonKernels kernels = PythonKernels.sandboxed(program, interpreter(), sandbox)) {
             Future<?> limit = timer.schedule(kernels::timeOut, maxSeconds, TimeUnit.SECONDS);
             try {
                 kernels.load(words);
-                return test(submission, kernels, List.of());
+                return test(submission, lab.inPython(), kernels, List.of());
             } finally {
                 limit.cancel(false);
             }
@@ -132,14 +134,18 @@ final class Grader implements AutoCloseable {
         return interpreter;
     }
 
-    private Grade test(Submission submission, KernelFactory kernels, List<String> warnings) {
+    private Grade test(Submission submission, Lab worded, KernelFactory kernels, List<String> known) {
+        Set<String> warnings = new LinkedHashSet<>(known);
         List<Judge.Verdict> verdicts = new ArrayList<>();
         try {
-            Judge judge = new Judge(lab, kernels);
-            for (Lab.Test test : lab.tests()) {
+            Judge judge = new Judge(worded, kernels);
+            for (Lab.Test test : worded.tests()) {
                 verdicts.add(judge(judge, test));
+                if (!test.hidden()) { // a warning could tell the student what a hidden test does
+                    warnings.addAll(kernels.warnings(words));
+                }
             }
-            return new Grade(submission, List.copyOf(verdicts), null, true, warnings);
+            return new Grade(submission, List.copyOf(verdicts), null, true, List.copyOf(warnings));
         } catch (ChildJvm.Unfinished e) {
             return Grade.ungraded(submission, verdicts, words.reason(e.getMessage()));
         }

@@ -10,6 +10,7 @@ import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.World;
 import dev.regente.sim.election.AlgorithmRun;
+import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
@@ -70,12 +71,14 @@ final class Judge {
 
     /** Runs a test, until the first run that fails. */
     Verdict judge(Lab.Test test, long firstSeed) {
-        for (int run = 0; run < test.runs(); run++) {
+        long[] seeds = test.seeds(firstSeed);
+        for (int run = 0; run < seeds.length; run++) {
+            Lab.Test now = test.at(seeds[run]);
             String reason;
             try {
-                reason = test.search() == null
-                        ? run(test, firstSeed + run, List.of()).reason()
-                        : search(test, firstSeed + run).reason();
+                reason = now.search() == null
+                        ? run(now, seeds[run], List.of()).reason()
+                        : search(now, seeds[run]).reason();
             } catch (ChildJvm.Unfinished e) {
                 if (!e.isEndless()) {
                     throw e;
@@ -83,14 +86,15 @@ final class Judge {
                 reason = e.getMessage();
             }
             if (reason != null) {
-                return new Verdict(test, run, firstSeed + run, reason);
+                return new Verdict(test, run, seeds[run], reason);
             }
         }
-        return new Verdict(test, test.runs(), 0, null);
+        return new Verdict(test, seeds.length, 0, null);
     }
 
     /** Repeats one run, and writes its trace and a page that shows it. */
-    String show(Lab.Test test, long seed, Consumer<String> trace, Path page) throws IOException {
+    String show(Lab.Test whole, long seed, Consumer<String> trace, Path page) throws IOException {
+        Lab.Test test = whole.at(seed);
         if (test.search() != null) {
             Files.deleteIfExists(page);
             Searched searched = search(test, seed);
@@ -189,6 +193,12 @@ final class Judge {
         long sent = messages(outcome);
         if (test.messages() >= 0 && sent > test.messages()) {
             return "messages: " + sent + " were sent, and " + test.messages() + " are enough";
+        }
+        // the streams of a node's timers with a range, and of its own choices
+        if (test.draws()
+                && outcome.choices().recording().labels().stream()
+                        .noneMatch(label -> label.matches("node/\\d+/(timer|" + LeaderView.PART + "/.*)"))) {
+            return "no node waits for a random time: give a timer a range, or call choose";
         }
         return null;
     }

@@ -2,6 +2,7 @@ package dev.regente.labs;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
+import java.util.List;
 
 /** Creates the student's kernels, one for each start of a node, in this JVM or in a separate one. */
 @FunctionalInterface
@@ -18,4 +19,9 @@ interface KernelFactory {
      * @throws ChildJvm.Unfinished if the kernels ran in a process that ended too early
      */
     default void end() {}
+
+    /** Returns what the runs so far have shown that the student should know, though it fails none of them. */
+    default List<String> warnings(Words words) {
+        return List.of();
+    }
 }

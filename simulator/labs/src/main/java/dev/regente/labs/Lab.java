@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
 
 /**
  * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml};
@@ -26,6 +28,9 @@ import java.util.Set;
  */
 record Lab(String name, Text title, String kernel, boolean successorOnly, FollowCheck.Rule follows, List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
+    /** The seed of a test's first fixed run, whatever the secret. It follows those of {@code lab test}. */
+    private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
+
     private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "follows", "tests");
     private static final int MAX_STATES = 1_000_000;
     private static final Set<String> TEST_KEYS = Set.of(
@@ -33,8 +38,10 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
             "hint",
             "points",
             "scenario",
+            "fixed",
             "set",
             "runs",
+            "draws",
             "ids",
             "leader",
             "messages",
@@ -64,15 +71,20 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
     /** A search of all orders of events within these bounds, which ends after about this many states. */
     record Search(long states, Bounds bounds) {}
 
+    /** One run of a scenario that is built to show a defect. The settings and limits of its test do not apply. */
+    record Fixed(ScenarioSource scenario, List<ScenarioSetting> settings, List<String> sales) {}
+
     /**
      * A test. Each run has a different seed, and so different latencies, losses and faults.
      *
      * @param hint explains a failure
      * @param randomIds whether each run draws the ids of its nodes, so that no node can know the highest without asking
+     * @param draws whether the nodes must make a random choice in each run
      * @param messages the most messages per run, without heartbeats; below zero for any number
      * @param sales when clients send sales, as {@link SalesClients.Order} reads it
      * @param search null for a test with seeded runs
      * @param hidden whether only the teacher runs it
+     * @param fixed follow the other runs
      */
     record Test(
             int number,
@@ -83,20 +95,55 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
             List<ScenarioSetting> settings,
             int runs,
             boolean randomIds,
+            boolean draws,
             Leader leader,
             long messages,
             List<String> sales,
             Search search,
-            boolean hidden) {
+            boolean hidden,
+            List<Fixed> fixed) {
+
+        /** Returns the seeds of all runs, in their order. */
+        long[] seeds(long first) {
+            return LongStream.concat(
+                            LongStream.range(first, first + runs),
+                            LongStream.range(FIRST_FIXED_SEED, FIRST_FIXED_SEED + fixed.size()))
+                    .toArray();
+        }
+
+        /** Returns the test that judges the run with this seed: this one, unless the run is a fixed one. */
+        Test at(long seed) {
+            if (seed < FIRST_FIXED_SEED || seed >= FIRST_FIXED_SEED + fixed.size()) {
+                return this;
+            }
+            Fixed run = fixed.get((int) (seed - FIRST_FIXED_SEED));
+            return new Test(
+                    number,
+                    name,
+                    hint,
+                    points,
+                    List.of(run.scenario()),
+                    run.settings(),
+                    1,
+                    false,
+                    false,
+                    Leader.NOT_ASKED,
+                    -1,
+                    run.sales(),
+                    null,
+                    hidden,
+                    List.of());
+        }
         /** Returns the scenario of the run with this seed: runs take turns. */
         ScenarioSource scenario(long seed) {
             return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
         }
 
-        private Test worth(int other) {
+        /** Returns a copy with another hint and other points. */
+        Test with(Text otherHint, int worth) {
             return new Test(
-                    number, name, hint, other, scenarios, settings, runs, randomIds, leader, messages, sales, search,
-                    hidden);
+                    number, name, otherHint, worth, scenarios, settings, runs, randomIds, draws, leader, messages,
+                    sales, search, hidden, fixed);
         }
     }
 
@@ -108,15 +155,26 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
                         + each.getValue() + " points; there are " + tests.size());
             }
         }
+        return withTests(test -> test.with(test.hint(), points.getOrDefault(test.number(), test.points())));
+    }
+
+    /** Returns this lab with hints that name the methods of the Python package. */
+    Lab inPython() {
+        return withTests(test -> test.with(
+                new Text(
+                        PythonProject.hint(test.hint().en()),
+                        PythonProject.hint(test.hint().pt())),
+                test.points()));
+    }
+
+    private Lab withTests(UnaryOperator<Test> change) {
         return new Lab(
                 name,
                 title,
                 kernel,
                 successorOnly,
                 follows,
-                tests.stream()
-                        .map(test -> test.worth(points.getOrDefault(test.number(), test.points())))
-                        .toList());
+                tests.stream().map(change).toList());
     }
 
     int points() {
@@ -157,7 +215,21 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         }
         Text none = new Text("", "");
         Test test = new Test(
-                1, none, none, 0, List.of(scenario), settings, 1, randomIds, Leader.NOT_ASKED, -1, sales, null, false);
+                1,
+                none,
+                none,
+                0,
+                List.of(scenario),
+                settings,
+                1,
+                randomIds,
+                false,
+                Leader.NOT_ASKED,
+                -1,
+                sales,
+                null,
+                false,
+                List.of());
         return new Lab("", none, kernel, successorOnly, follows, List.of(test));
     }
 
@@ -207,11 +279,18 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
 
     private static Test test(LabFiles files, String place, JsonNode node, int number) throws IOException {
         checkKeys(place, node, TEST_KEYS);
-        List<ScenarioSetting> settings = new ArrayList<>();
-        node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
         List<ScenarioSource> scenarios = new ArrayList<>();
-        for (String file : scenarioFiles(node)) {
-            scenarios.add(new ScenarioSource(files.name() + "/" + file, files.text(file)));
+        for (String file : scenariosInTurn(node)) {
+            scenarios.add(scenario(files, file));
+        }
+        List<Fixed> fixed = new ArrayList<>();
+        if (node.has("fixed") && !node.get("fixed").isArray()) {
+            throw new ScenarioException(
+                    place + ": fixed is a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
+        }
+        for (JsonNode run : node.path("fixed")) {
+            checkKeys(place + ", fixed", run, Set.of("scenario", "set", "sales"));
+            fixed.add(new Fixed(scenario(files, fixedFile(run)), settings(run), sales(place, run.path("sales"))));
         }
         int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
@@ -224,10 +303,11 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
                 node.has("hint") ? text(place, node, "hint") : new Text("", ""),
                 node.path("points").asInt(1),
                 List.copyOf(scenarios),
-                List.copyOf(settings),
+                settings(node),
                 runs,
                 choice(place, "ids", node.path("ids").asText("given"), "given", "random")
                         .equals("random"),
+                node.path("draws").asBoolean(),
                 switch (choice(place, "leader", leader, "", "agreed", "highest", "lowest")) {
                     case "agreed" -> Leader.AGREED;
                     case "highest" -> Leader.HIGHEST;
@@ -237,11 +317,32 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
                 node.path("messages").asLong(-1),
                 sales(place, node.path("sales")),
                 node.has("search") ? search(place, node.get("search")) : null,
-                node.path("hidden").asBoolean());
+                node.path("hidden").asBoolean(),
+                List.copyOf(fixed));
+    }
+
+    private static List<ScenarioSetting> settings(JsonNode node) {
+        List<ScenarioSetting> settings = new ArrayList<>();
+        node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
+        return List.copyOf(settings);
+    }
+
+    private static ScenarioSource scenario(LabFiles files, String file) throws IOException {
+        return new ScenarioSource(files.name() + "/" + file, files.text(file));
     }
 
     /** Returns the names of the scenario files of a test in a {@code lab.yaml}. */
     static List<String> scenarioFiles(JsonNode test) {
+        List<String> names = new ArrayList<>(scenariosInTurn(test));
+        test.path("fixed").forEach(run -> names.add(fixedFile(run)));
+        return names;
+    }
+
+    private static String fixedFile(JsonNode run) {
+        return run.isObject() ? run.path("scenario").asText("scenario.yaml") : run.asText();
+    }
+
+    private static List<String> scenariosInTurn(JsonNode test) {
         List<String> names = new ArrayList<>();
         test.path("scenario").forEach(each -> names.add(each.asText()));
         return names.isEmpty() ? List.of(test.path("scenario").asText("scenario.yaml")) : names;

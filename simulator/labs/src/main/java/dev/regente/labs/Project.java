@@ -30,7 +30,7 @@ record Project(Lab lab, KernelFactory kernels, SocketCodec codec, List<String> w
         if (python != null) {
             PythonKernels kernels = PythonKernels.local(python);
             kernels.load(words);
-            return new Project(lab, kernels, SocketCodec.PYTHON, List.of());
+            return new Project(lab.inPython(), kernels, SocketCodec.PYTHON, List.of());
         }
         Program program =
                 Program.compile(Selection.of(sources.files(), lab.kernel(), List.of(), words), lab.kernel(), words);

@@ -106,6 +106,13 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
         }
     }
 
+    @Override
+    public List<String> warnings(Words words) {
+        return program.warnings().stream()
+                .map(text -> words.say("warning", words.reason(text)))
+                .toList();
+    }
+
     private ChildJvm.Unfinished unfinished(String reason) {
         return timedOut
                 ? new ChildJvm.Unfinished("it did not end in time", ChildJvm.End.TIMEOUT)

@@ -3,6 +3,7 @@ package dev.regente.labs;
 import dev.regente.sim.process.Python;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -18,6 +19,9 @@ final class PythonProject {
     private static final Pattern COMMENT = Pattern.compile("(?m)^( *(?:# |\"\"\"))(.+?)(?=(\"\"\")?$)");
 
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)]\\((?!http)[^)]*\\)");
+
+    private static final String PAGE_NAMES = resource("python_names.txt");
+    private static final String HINT_NAMES = resource("python_hints.txt");
 
     private PythonProject() {}
 
@@ -40,10 +44,18 @@ final class PythonProject {
     }
 
     /** Returns the page of a lab with the names of the Python package in place of those of Java. */
-    private static String inPython(String page, String kernel) throws IOException {
-        String result = page.replace("src/main/java/" + kernel + ".java", PythonSource.fileOf(kernel));
-        Iterator<String> lines = resource("python_names.txt")
-                .lines()
+    private static String inPython(String page, String kernel) {
+        return replace(page.replace("src/main/java/" + kernel + ".java", PythonSource.fileOf(kernel)), PAGE_NAMES);
+    }
+
+    /** Returns the hint of a test with the names of the Python package in place of those of Java. */
+    static String hint(String hint) {
+        return replace(hint, HINT_NAMES);
+    }
+
+    private static String replace(String text, String passages) {
+        String result = text;
+        Iterator<String> lines = passages.lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .iterator();
         while (lines.hasNext()) {
@@ -54,9 +66,11 @@ final class PythonProject {
         return result;
     }
 
-    private static String resource(String name) throws IOException {
+    private static String resource(String name) {
         try (InputStream in = PythonProject.class.getResourceAsStream(name)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 }

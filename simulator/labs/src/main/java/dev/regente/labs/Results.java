@@ -25,11 +25,13 @@ final class Results {
 
     private final Path directory;
     private final Lab lab;
+    private final Words words;
     private final String circumstances;
 
     Results(Path directory, Lab lab, byte[] secret, Words words) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.lab = lab;
+        this.words = words;
         String version = Results.class.getPackage().getImplementationVersion();
         this.circumstances = version + "\n" + words + "\n" + HexFormat.of().formatHex(secret) + "\n"
                 + lab.withPoints(lab.tests().stream().collect(Collectors.toMap(Lab.Test::number, test -> 0)));
@@ -60,8 +62,9 @@ final class Results {
         List<Judge.Verdict> verdicts = new ArrayList<>();
         for (JsonNode each : result.path("verdicts")) {
             Lab.Test test = lab.tests().get(each.path("test").asInt() - 1);
+            String hint = each.path("hint").asText(); // in the words of the submission's programming language
             verdicts.add(new Judge.Verdict(
-                    test,
+                    test.with(new Lab.Text(hint, hint), test.points()),
                     each.path("runs").asInt(),
                     each.path("seed").asLong(),
                     each.path("reason").textValue()));
@@ -83,6 +86,7 @@ final class Results {
         for (Judge.Verdict each : grade.verdicts()) {
             verdicts.addObject()
                     .put("test", each.test().number())
+                    .put("hint", each.test().hint().in(words.portuguese()))
                     .put("runs", each.runs())
                     .put("seed", each.seed())
                     .put("reason", each.reason());

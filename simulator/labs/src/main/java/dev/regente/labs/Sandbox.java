@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -27,6 +28,9 @@ final class Sandbox implements AutoCloseable {
     private final Path directory;
     private final List<String> prefix;
 
+    /** Why Linux has refused the sandbox; null if it has not. */
+    private String refusal;
+
     private Sandbox(Path directory, List<String> prefix) {
         this.directory = directory;
         this.prefix = prefix;
@@ -36,10 +40,18 @@ final class Sandbox implements AutoCloseable {
     static Sandbox create() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Sandbox sandbox = new Sandbox(directory, prefix(directory));
-        if (File.separatorChar == '/' && sandbox.works()) {
+        String failure = File.separatorChar == '/' ? sandbox.probe() : "";
+        if (failure == null) {
             return sandbox;
         }
-        return new Sandbox(directory, List.of());
+        Sandbox none = new Sandbox(directory, List.of());
+        none.refusal = System.getProperty("os.name").equals("Linux") ? failure : null;
+        return none;
+    }
+
+    /** Returns why there is no sandbox, and how to get one. */
+    String remedy(Words words) {
+        return refusal == null ? words.say("sandbox-needs-linux") : words.say("sandbox-refused", refusal);
     }
 
     /** Starts programs as the user nobody, for root in a container without namespaces. They keep the network. */
@@ -147,7 +159,8 @@ final class Sandbox implements AutoCloseable {
         paths.add(path.toString());
     }
 
-    private boolean works() {
+    /** Returns why no program starts in the sandbox; null if one does. */
+    private String probe() {
         try {
             Process process = new ProcessBuilder(command(List.of("true")))
                     .redirectErrorStream(true)
@@ -155,15 +168,16 @@ final class Sandbox implements AutoCloseable {
                     .start();
             process.getOutputStream().close();
             if (process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS)) {
-                return process.exitValue() == 0;
+                String said = new String(Files.readAllBytes(directory.resolve("probe")), StandardCharsets.UTF_8);
+                return process.exitValue() == 0 ? null : PlainText.brief(said.strip());
             }
             process.destroyForcibly();
         } catch (IOException e) {
-            // there is no program "unshare"
+            return e.getMessage(); // there is no program "unshare"
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return false;
+        return "unshare: timeout";
     }
 
     @Override

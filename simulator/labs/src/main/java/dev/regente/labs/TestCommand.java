@@ -45,7 +45,7 @@ final class TestCommand extends LabCommand.Base {
         PrintStream standardError = System.err;
         try (Project student = Project.open(project, words)) {
             Printed.captureStandardStreams();
-            return test(lab, student, words, out);
+            return test(student.lab(), student, words, out);
         } finally {
             System.setOut(standardOutput);
             System.setErr(standardError);
@@ -69,6 +69,7 @@ final class TestCommand extends LabCommand.Base {
             }
         }
         student.warnings().forEach(out::println);
+        student.kernels().warnings(words).forEach(out::println);
         unsaved.warnings(words).forEach(out::println);
         out.println(words.say("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
@@ -97,8 +98,8 @@ final class TestCommand extends LabCommand.Base {
         out.println(printable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
         if (!verdict.passed()) {
             String seedText = Long.toString(verdict.seed());
-            out.println(
-                    words.say("run-failed", verdict.runs() + 1, test.runs(), seedText, words.reason(verdict.reason())));
+            out.println(words.say(
+                    "run-failed", verdict.runs() + 1, test.seeds(1).length, seedText, words.reason(verdict.reason())));
             String hint = verdict.hint(words);
             if (!hint.isEmpty()) {
                 out.println("   " + hint);

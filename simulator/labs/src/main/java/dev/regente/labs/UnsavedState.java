@@ -24,7 +24,8 @@ final class UnsavedState implements KernelFactory {
     }
 
     /** Returns a warning that names the fields; empty if all state is saved. */
-    List<String> warnings(Words words) {
+    @Override
+    public List<String> warnings(Words words) {
         return fields.isEmpty() ? List.of() : List.of(words.say("unsaved", String.join(", ", fields)));
     }
 

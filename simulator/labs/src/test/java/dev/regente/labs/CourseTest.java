@@ -28,7 +28,7 @@ class CourseTest {
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d)\\. ");
 
     /** One submission may cost this many events, so that a class is graded in minutes. */
-    private static final long MOST_EVENTS = 30_000;
+    private static final long MOST_EVENTS = 32_000;
 
     /** Sends nothing: the highest node that it knows leads. */
     private static final String SILENT = """

@@ -52,9 +52,15 @@ class GradescopeIT {
         JsonNode broken = grade(home, "Ring.java", "class Ring {");
         assertThat(broken.get("score").asInt()).isZero();
         assertThat(broken.get("output").asText()).startsWith("It does not compile");
+        assertThat(broken.get("output_format").asText()).isEqualTo("text");
+        assertThat(right.get("tests").findValuesAsText("output_format")).containsOnly("text");
 
         Files.delete(home.resolve("submission/Ring.java"));
-        JsonNode python = grade(home, "ring.py", Course.text("/ring/ring.py"));
+        JsonNode python = grade(
+                home,
+                "ring.py",
+                Course.text("/ring/ring.py")
+                        + "import logging\nlogging.basicConfig(filename='ring.log')\nlogging.error('loaded')\n");
         assertThat(python.path("score").asInt()).as(python.toString()).isEqualTo(100);
 
         try (Sandbox sandbox = Sandbox.asNobody()) {

@@ -53,11 +53,13 @@ class KernelProcessIT {
                     test.settings(),
                     runs,
                     test.randomIds(),
+                    test.draws(),
                     test.leader(),
                     test.messages(),
                     test.sales(),
                     test.search(),
-                    hidden));
+                    hidden,
+                    test.fixed()));
         }
         return new Lab(lab.name(), lab.title(), lab.kernel(), lab.successorOnly(), lab.follows(), tests);
     }

@@ -2,6 +2,7 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.cli.SimCommand;
 import dev.regente.support.Programs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -135,8 +136,129 @@ class PythonLabsIT {
         lab("test", project.toString(), "--test", "4", "--lang", "en");
         assertThat(out.toString()).contains(reason);
         assertThat(out.toString()
-                        .contains(Course.lab("ring").tests().get(3).hint().en()))
+                        .contains(Course.lab("ring")
+                                .inPython()
+                                .tests()
+                                .get(3)
+                                .hint()
+                                .en()))
                 .isEqualTo(hinted);
+    }
+
+    @ParameterizedTest
+    @MethodSource("dev.regente.labs.Course#labs")
+    void hintsHaveNoNamesOfJava(String name) {
+        assertThat(Course.lab(name).inPython().tests())
+                .flatExtracting(test -> test.hint().en(), test -> test.hint().pt())
+                .allSatisfy(hint -> assertThat((String) hint)
+                        .doesNotContainPattern("[a-z][A-Z]|\\bhost\\.|setting\\.|fields\\(|(?<!on_)durable"));
+    }
+
+    /** Creates a project with a change of the reference solution, and returns its directory. */
+    private String project(String name, String old, String replacement) throws IOException {
+        Path project = directory.resolve(name);
+        lab("new", Course.files(name).directory().toString(), project.toString(), "--language", "python");
+        assertThat(reference(name)).contains(old);
+        Files.writeString(
+                project.resolve(name + ".py"), reference(name).replace(old, replacement.replace("\\n", "\n")));
+        return project.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            def on_link_down       | def linkDown                              | 4 | 0 | never calls linkDown: name it on_link_down
+            def on_link_down       | def fields                                | 1 | 10 | never calls fields
+            "ANSWER", self.timeout | "ANSWER", 0.5                             | 3 | 0 | times are nanoseconds
+            self.lead()            | self.lead(); self.next = self.elect       | 1 | 10 | self.next cannot be saved
+            def win(self)          | def win(self                              | 1 | -1 | SyntaxError in Python 3.
+            """)
+    void feedbackNamesTheMistakeInBothLanguages(String old, String replacement, String test, int points, String said)
+            throws IOException {
+        String project = project("bully", old, replacement);
+
+        lab("test", project, "--test", test, "--lang", "en");
+        assertThat(out.toString()).contains(said, points < 0 ? "cannot load" : "\n" + points + " of ");
+
+        out.getBuffer().setLength(0);
+        lab("test", project, "--test", test, "--lang", "pt");
+        assertThat(out.toString()).containsPattern("bully.py, linha |Aviso: ").doesNotContain(said);
+    }
+
+    @Test
+    void newerSyntaxIsNamed() throws IOException {
+        lab(
+                "test",
+                project("ring", "self.sent = False", "match 1:\\n            case _: self.sent = False"),
+                "--test",
+                "1",
+                "--lang",
+                "en");
+
+        assertThat(out.toString()).containsPattern("Python 3.9 lacks this syntax|SyntaxError in Python 3.9");
+    }
+
+    @Test
+    void endlessLoopThatCatchesEverythingFailsOnlyItsTest() throws IOException {
+        String loop = """
+                self.lead()
+                            while True:
+                                try:
+                                    while True:
+                                        pass
+                                except:
+                                    pass
+                        elif self.starts:""";
+
+        lab("test", project("ring", "self.lead()\n        elif self.starts:", loop), "--lang", "en");
+
+        assertThat(out.toString())
+                .containsPattern("ring.py, line \\d+: an endless loop")
+                .contains("80 of 90 points");
+    }
+
+    /** The search restores a node before each event. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            self.same = [self.votes, self] | assert self.same[0] is self.votes and self.same[1] is self |
+            self.role = FOLLOWER           | assert self.role is FOLLOWER                               |
+            self.role = self.beat          | pass                                                       | cannot be saved: self.role
+            """)
+    void searchKeepsWhatANodeSharesOrNamesWhatItCannotSave(String first, String later, String refusal)
+            throws IOException {
+        Lab lab = Course.lab("log");
+        String source = reference("log")
+                .replace("class Log(", "class Role:\n    pass\nFOLLOWER = Role()\nROLES = [FOLLOWER]\nclass Log(")
+                .replace("self.stored: dict[int, int] = {}", "self.stored = {}; " + first)
+                .replace("self.votes.add(sender)", "self.votes.add(sender); " + later);
+        try (PythonKernels kernels = python(lab, source)) {
+            String reason = new Judge(lab, kernels).judge(lab.tests().get(6), 1).reason();
+
+            assertThat(String.valueOf(reason)).endsWith(String.valueOf(refusal));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            self.sent = True              | self.sent = True              | 0
+            message.candidate > self.id   | message.candidate < self.id   | 1
+            self.follow(message.number)   | pass                          | 1
+            """)
+    void searchOfTheRingAsksWhetherAllFollowTheHighest(String old, String replacement, int status) throws IOException {
+        String project = project("ring", old, replacement);
+        PrintWriter writer = new PrintWriter(out, true);
+
+        int result = SimCommand.commandLine()
+                .setOut(writer)
+                .setErr(writer)
+                .execute(
+                        "explore",
+                        project + "/lab/search.yaml",
+                        "--kernel",
+                        project + "/ring.py",
+                        "--threads=1",
+                        "--failures=" + directory);
+
+        assertThat(result).as("%s", out).isEqualTo(status);
     }
 
     @Test
@@ -172,6 +294,34 @@ class PythonLabsIT {
                 .start();
         assertThat(process.inputReader().lines()).anyMatch(line -> line.matches("ana +100 of.*"));
         assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void refusedSandboxIsExplainedWithItsRemedy() throws Exception {
+        Files.writeString(Files.createDirectory(directory.resolve("in")).resolve("ana.py"), reference("ring"));
+        Path unshare = Files.writeString(
+                directory.resolve("unshare"), "#!/bin/sh\necho 'uid_map: Operation not permitted'; exit 1\n");
+        assertThat(unshare.toFile().setExecutable(true)).isTrue();
+        ProcessBuilder builder = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-cp",
+                System.getProperty("java.class.path"),
+                NodeCommandIT.Launcher.class.getName(),
+                "grade",
+                "in",
+                "--lab=ring",
+                "--lang=en");
+        builder.environment().put("PATH", directory.toString());
+
+        Process process =
+                builder.directory(directory.toFile()).redirectErrorStream(true).start();
+
+        assertThat(String.join("\n", process.inputReader().lines().toList()))
+                .contains("Operation not permitted", "kernel.apparmor_restrict_unprivileged_userns=0")
+                .doesNotContain("Only Linux");
+        process.waitFor();
     }
 
     @Test
