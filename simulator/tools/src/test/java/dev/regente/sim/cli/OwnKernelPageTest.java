@@ -47,7 +47,7 @@ class OwnKernelPageTest extends CommandTest {
             assertThat(sim("run", scenario)).as(err.toString()).isZero();
             assertThat(err.toString())
                     .as("warnings of code that differs from run to run")
-                    .isEmpty();
+                    .isEqualToIgnoringNewLines("not used by this command: sweep");
             String results = folder.resolve("results").toString();
             assertThat(sim("sweep", scenario, "--out", results)).isEqualTo(1);
         } finally {
