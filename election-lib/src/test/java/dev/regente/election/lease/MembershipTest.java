@@ -57,6 +57,7 @@ class MembershipTest {
     @ParameterizedTest
     @MethodSource("calls")
     void leaderTakesItsNumberBackFromANewcomer(int call) throws Exception {
+        store.keepsKey = false;
         long identity = LeaseRecord.newIdentity(Duration.ofHours(1));
         Membership.join(store, "shop", 1, "", false);
         Membership second = Membership.join(store, "shop", identity, "", false);
@@ -96,6 +97,7 @@ class MembershipTest {
     private static final class Store implements LeaseStore, LeaseStore.Session {
         final TreeMap<Integer, Candidate> entries = new TreeMap<>();
         int callsUntilEvent = -1;
+        boolean keepsKey = true;
         private Runnable event = () -> {};
 
         void before(int call, Runnable next) {
@@ -116,7 +118,7 @@ class MembershipTest {
 
         @Override
         public Settings settings() {
-            return new Settings("store", true, true, null, Duration.ofDays(1));
+            return new Settings("store", keepsKey, true, null, Duration.ofDays(1));
         }
 
         @Override

@@ -219,7 +219,8 @@ public final class Membership {
             }
             if (self.number() <= MOST_CANDIDATES) {
                 renewals.run();
-                if (!session.join(self) && NanoClock.nanos() - holdsUntilNanos < 0) {
+                // where the list has the key, the newcomer has another one, and all must join again
+                if (!session.join(self) && !settings.keepsKey() && NanoClock.nanos() - holdsUntilNanos < 0) {
                     displaceNewcomer();
                 }
             }
