@@ -94,8 +94,8 @@ final class EventPrinter implements Consumer<ElectionEvent> {
             }
         }
         String reason = EventJson.reason(event);
-        if (hasStore && event.kind() == Kind.REVOKED && reason.equals("quorum-lost")) {
-            reason += " (the lease ended before the lease store had renewed it)";
+        if (hasStore && (reason.equals("quorum-lost") || reason.endsWith("majority-silent"))) {
+            reason += " (the lease store has not renewed the lease in time)";
         }
         return (reason.isEmpty() ? line : line.append(": ").append(reason)).toString();
     }

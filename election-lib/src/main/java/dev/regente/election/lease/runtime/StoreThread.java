@@ -47,10 +47,10 @@ public final class StoreThread {
     private static final long NEXT_REQUEST_MILLIS = 50;
 
     private static final ElectionCodec CODEC = new ElectionCodec();
-    private static final Request END = new Request("", null, 0, answer -> {});
+    private static final Request END = new Request("", null, answer -> {});
 
     /** A request of a kernel. Without a change it ends the thread. */
-    private record Request(String election, @Nullable ChangeRow change, long sentNanos, Consumer<byte[]> onAnswer) {
+    private record Request(String election, @Nullable ChangeRow change, Consumer<byte[]> onAnswer) {
         boolean isEnd() {
             return change == null;
         }
@@ -80,12 +80,13 @@ public final class StoreThread {
     /** Since when the store has owed a good answer; null if it owes none. */
     private volatile @Nullable Long waitingSinceNanos;
 
-    /** How long the last answer took, from the request of the kernel; 0 if none was needed since the last upkeep. */
+    /** How long the last answer took, from the start of its batch; 0 if none was needed since the last upkeep. */
     private volatile long answerNanos;
 
     /** The last request of each election, until its kernel gets the answer. Used on the loop. */
     private final Map<String, Request> unanswered = new HashMap<>();
 
+    private long batchSinceNanos;
     private long upkeepDueNanos;
     /** Since when the upkeep has had the thread; null while it has not. */
     private @Nullable Long upkeepSinceNanos;
@@ -119,7 +120,7 @@ public final class StoreThread {
     public void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         try {
             ChangeRow change = (ChangeRow) CODEC.decode(message).body();
-            Request request = new Request(election, change, NanoClock.nanos(), onAnswer);
+            Request request = new Request(election, change, onAnswer);
             Request last = unanswered.get(election);
             // a kernel reads in case its request was lost. Here none is, and the read would delay the next renewal
             boolean isRepeated =
@@ -292,6 +293,7 @@ public final class StoreThread {
         };
         try {
             if (!first.isEnd()) {
+                batchSinceNanos = NanoClock.nanos();
                 begin();
                 if (needsConnection) {
                     membership.session.batch(all);
@@ -354,7 +356,7 @@ public final class StoreThread {
         if (!request.isEnd()) {
             ElectionMessage answer =
                     new ElectionMessage(0, 0, new RowAnswer(request.change().request(), row));
-            answerNanos = NanoClock.nanos() - request.sentNanos();
+            answerNanos = NanoClock.nanos() - batchSinceNanos;
             wasAsked = true;
             loop.execute(() -> {
                 unanswered.remove(request.election(), request);
