@@ -166,7 +166,7 @@ class Cluster:
             joined = asyncio.Event()
             self.processes.append(process)
             self.readers.append(asyncio.create_task(self.read(process, joined)))
-            await happens(joined, 5)
+            await happens(joined, 60)
 
     async def read(self, process: asyncio.subprocess.Process, joined: asyncio.Event) -> None:
         assert process.stdout is not None
@@ -217,8 +217,8 @@ async def failover(cluster: Cluster, leader: asyncio.subprocess.Process) -> str:
     """Returns the seconds from a kill to the next leader, and the requests in a minute at rest."""
     await asyncio.sleep(20)
     before = cluster.relay.requests
-    await asyncio.sleep(120)
-    requests = (cluster.relay.requests - before) // 2
+    await asyncio.sleep(60)
+    requests = cluster.relay.requests - before
     seconds = []
     for trial in range(KILLS):
         while not cluster.leaders.empty():
