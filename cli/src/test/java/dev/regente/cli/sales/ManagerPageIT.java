@@ -58,14 +58,25 @@ class ManagerPageIT extends PagesFixture {
 
     @Test
     @Order(1)
-    void figuresOfOtherChainsAreMarked() throws Exception {
+    void allFiguresAreOfChosenChainOrStore() throws Exception {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();
         page.choose("max-atacado");
         browser.awaitText("#total", "440,00");
         browser.awaitText("#best-store", "Max Atacado Sul", "340,00");
         assertThat(browser.text("#stores")).doesNotContain("Atakadão");
-        assertThat(browser.text("#best-seller-title")).isEqualTo("Melhor vendedor (todas as redes)");
+        awaitSumOfEachList(440, "payments", "sellers", "stores");
+        browser.click("#store option:last-child");
+        browser.awaitText("#period-name", "Max Atacado Sul");
+        browser.awaitText("#total", "340,00");
+        awaitSumOfEachList(340, "payments", "sellers");
+        assertThat(browser.text(".figures") + browser.text(".columns")).doesNotContain("Melhor loja", "Redes", "Lojas");
+        takePictures("manager-store");
+        browser.phone();
+        takePictures("manager-store-phone");
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        browser.desktop();
+        browser.click("#store option:first-child");
         page.typePeriod(cluster.sampleDate(4), cluster.sampleDate(4));
         browser.click("#period button");
         browser.awaitText("#count", "0");
@@ -73,6 +84,13 @@ class ManagerPageIT extends PagesFixture {
         browser.click("#all");
         page.awaitSampleTotals();
         assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    /** Waits until the page shows exactly these rankings, and each adds up to the total. */
+    private void awaitSumOfEachList(int total, String... ids) {
+        browser.await("[...document.querySelectorAll('.columns .card:not([hidden]) > div:not(.chart)')].map(list => list.id + ' '"
+                + " + [...list.querySelectorAll('td.number')].reduce((sum, cell) => sum + +cell.textContent.replace(/\\D/g, ''), 0) / 100)"
+                + ".join() === '" + String.join(" " + total + ",", ids) + " " + total + "'");
     }
 
     @Test

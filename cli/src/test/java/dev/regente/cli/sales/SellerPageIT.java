@@ -155,12 +155,15 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#last", "44,40: registrada.");
         assertThat(browser.text("#sale-error")).isEmpty();
         browser.click("#undo");
-        browser.awaitText("#last", "Devolução de R$ 44,40: registrada.");
+        browser.awaitText("#last", "R$ 44,40: desfeita.");
         assertThat(recorded(SellerPage.ANA, "duplo")).containsExactly("44.40");
-        assertThat(browser.text("#own-sales")).contains("desfeita", "devolvida");
+        assertThat(List.of(browser.text("#own-sales li"), browser.text("#own-sales li + li")))
+                .allSatisfy(line -> assertThat(line).containsOnlyOnce("desfeita").doesNotContain("devol"));
+        takePictures("sell-undone");
         browser.click("#logout");
         page.logIn(cluster.address(1));
-        browser.awaitText("#sales", "duplo", "devolução · desfeita");
+        browser.awaitText("#sales", "duplo", "desfeita");
+        assertThat(browser.text("#sales tr")).doesNotContain("devol");
         assertThat(browser.text("#sales tr")).as("when it was typed").containsPattern("\\d\\d:\\d\\d");
         assertThat(browser.consoleErrors()).isEmpty();
     }
@@ -190,6 +193,46 @@ class SellerPageIT extends PagesFixture {
         assertThat(recorded(SellerPage.ANA, "sem rede")).containsExactly("12.30");
         assertThat(recorded(SellerPage.JOAO, "sem rede")).isEmpty();
         assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void listIsUnknownAfterReloadWithoutNetwork() {
+        browser.phone();
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        shop.sell("6,50", "antes da queda");
+        browser.awaitText("#last", "6,50: registrada.");
+        // a request fails after ten seconds of attempts, which pass at once here
+        browser.beforeEachPage("window.working = fetch; window.late = 0; const now = performance.now.bind(performance);"
+                + "performance.now = () => now() + late;"
+                + "window.fetch = () => { late += 5000; return Promise.reject(new TypeError('no network')) }");
+        browser.open(cluster.address(1) + "/sell");
+        browser.awaitText("#own-sales", "A lista é desconhecida");
+        browser.click("#language");
+        browser.awaitText("#own-sales", "The list is unknown");
+        assertThat(browser.text("#own-sales") + browser.text("#own-total")).doesNotContain("No sale", "0");
+        takePictures("sell-unknown");
+
+        browser.script("window.fetch = window.working");
+        browser.awaitText("#own-sales", "antes da queda");
+        assertThat(browser.text("#own-sales")).doesNotContain("unknown");
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void paymentMethodComesBeforeRecordOnEachScreen() {
+        shop.logIn(cluster.address(1), SellerPage.ANA);
+        for (int[] size : new int[][] {{320, 380}, {390, 844}, {667, 375}, {844, 390}}) {
+            browser.phone(size[0], size[1]);
+            browser.script("scrollTo(0, 0)");
+            assertThat(List.of("#amount", "#payment", "#record")).allMatch(browser::inWindow);
+            assertThat(browser.script("const [payment, record] = ['payment', 'record'].map(id =>"
+                            + " document.getElementById(id).getBoundingClientRect());"
+                            + "return payment.bottom <= record.top || payment.top < record.bottom && payment.right <= record.left"))
+                    .as("above or to the left, at %d px", size[0])
+                    .isEqualTo(true);
+            assertThat(browser.tooWide()).isFalse();
+            takePictures("sell-" + size[0]);
+        }
     }
 
     /** The list's answer is from before the sale, and arrives after it. */

@@ -227,7 +227,7 @@ class ShopIT extends PagesFixture {
                     .isEqualTo("");
         }
         browser.click("#undo");
-        browser.awaitText("#last", "Devolução de R$ 50,00: registrada.");
+        browser.awaitText("#last", "R$ 50,00: desfeita.");
         browser.click("#logout");
         page.logIn(cluster.address(1));
 

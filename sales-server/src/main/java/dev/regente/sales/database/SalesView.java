@@ -267,6 +267,13 @@ public class SalesView {
         return ranking(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
 
+    /** Like {@link #sellers(Period)}, but only with the sales of one store or chain. */
+    public List<Ranked> sellers(Of of, String id, Period period) {
+        return of == Of.NETWORK
+                ? sellers(period)
+                : rankSales("seller, users.name", ", users WHERE users.cpf = seller", of, id, period, "");
+    }
+
     /** All stores with a sale in the period, the largest sum first, equal sums by name. */
     public List<Ranked> stores(Period period) {
         return ranking(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
@@ -302,18 +309,20 @@ public class SalesView {
     /** The subject of a total. */
     public enum Of {
         /** All chains; the id is empty. */
-        NETWORK(RunningTotals.NETWORK),
+        NETWORK(RunningTotals.NETWORK, ""),
         /** One chain. */
-        CHAIN(RunningTotals.STORE),
+        CHAIN(RunningTotals.STORE, " AND store IN (SELECT id FROM stores WHERE chain = ?)"),
         /** One store. */
-        STORE(RunningTotals.STORE),
+        STORE(RunningTotals.STORE, " AND store = ?"),
         /** One seller. */
-        SELLER(RunningTotals.SELLER);
+        SELLER(RunningTotals.SELLER, " AND seller = ?");
 
         private final String kind;
+        private final String salesCondition;
 
-        Of(String kind) {
+        Of(String kind, String salesCondition) {
             this.kind = kind;
+            this.salesCondition = salesCondition;
         }
     }
 
@@ -354,10 +363,7 @@ public class SalesView {
                     spans.get(i).kind(), spans.get(i).from(), spans.get(i).to()));
         }
         sql.append(" GROUP BY 1, 2 HAVING SUM(t.count) > 0 ORDER BY 4 DESC, 2, 1");
-        return statements.all(
-                sql.toString(),
-                row -> new Ranked(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4))),
-                values.toArray());
+        return statements.all(sql.toString(), SalesView::ranked, values.toArray());
     }
 
     /** An optional field of a sale by which totals can be grouped. */
@@ -368,16 +374,31 @@ public class SalesView {
         CUSTOMER
     }
 
-    /** The total of each payment method or customer, the largest sum first. Sales without this field are left out. */
-    public List<Ranked> totalsBy(By field, Period period, int limit) {
+    /**
+     * The total of each payment method or customer within a seller, store or chain, the largest sum first. Sales without this field
+     * are left out.
+     */
+    public List<Ranked> totalsBy(By field, Of of, String id, Period period, int limit) {
         String column = field.name().toLowerCase(java.util.Locale.ROOT);
+        return rankSales(column + ", " + column, "WHERE " + column + " IS NOT NULL", of, id, period, " LIMIT " + limit);
+    }
+
+    /** Ranks by reading each sale of the period: there are no running totals for two fields at once. */
+    private List<Ranked> rankSales(String columns, String where, Of of, String id, Period period, String limit) {
+        List<Object> values = new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
+        if (of != Of.NETWORK) {
+            values.add(id);
+        }
         return statements.all(
-                "SELECT " + column + ", COUNT(*), SUM(cents) FROM sales WHERE " + column
-                        + " IS NOT NULL AND voided_by IS NULL AND date BETWEEN ? AND ? GROUP BY " + column
-                        + " ORDER BY 3 DESC, 1 LIMIT " + limit,
-                row -> new Ranked(row.getString(1), row.getString(1), new Total(row.getLong(2), row.getLong(3))),
-                period.from().toString(),
-                period.to().toString());
+                "SELECT " + columns + ", COUNT(*), SUM(cents) FROM sales " + where
+                        + " AND voided_by IS NULL AND date BETWEEN ? AND ?" + of.salesCondition
+                        + " GROUP BY 1, 2 ORDER BY 4 DESC, 2, 1" + limit,
+                SalesView::ranked,
+                values.toArray());
+    }
+
+    private static Ranked ranked(ResultSet row) throws SQLException {
+        return new Ranked(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4)));
     }
 
     // ---- lists
@@ -388,10 +409,10 @@ public class SalesView {
         List<Object> values = new ArrayList<>();
         values.add(filter.period().from().toString());
         values.add(filter.period().to().toString());
-        filter.seller().ifPresent(seller -> add(sql, values, " AND seller = ?", seller.digits()));
-        filter.store().ifPresent(store -> add(sql, values, " AND store = ?", store));
+        filter.seller().ifPresent(seller -> add(sql, values, Of.SELLER.salesCondition, seller.digits()));
+        filter.store().ifPresent(store -> add(sql, values, Of.STORE.salesCondition, store));
         filter.chain()
-                .ifPresent(chain -> add(sql, values, " AND store IN (SELECT id FROM stores WHERE chain = ?)", chain));
+                .ifPresent(chain -> add(sql, values, Of.CHAIN.salesCondition, chain));
         filter.voided().ifPresent(voided -> sql.append(" AND voided_by IS " + (voided ? "NOT NULL" : "NULL")));
         filter.after().ifPresent(after -> {
             add(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());

@@ -28,6 +28,27 @@ final class ReportRoutes {
         this.api = api;
     }
 
+    /** The seller, store or chain to which a report is limited, or the whole network. */
+    private record Subject(SalesView.Of of, String id) {
+        static Subject of(Query query) {
+            List<String> filters = FILTERS.keySet().stream()
+                    .filter(name -> query.optional(name).isPresent())
+                    .toList();
+            if (filters.size() > 1) {
+                throw Problem.of(400, "two-filters", "give one of seller, store and chain, or none for the whole network");
+            }
+            return filters.isEmpty()
+                    ? new Subject(SalesView.Of.NETWORK, "")
+                    : new Subject(FILTERS.get(filters.get(0)), query.text(filters.get(0)));
+        }
+
+        /** The key of its totals; throws 404 if there is no such subject. */
+        String keyIn(SalesView view) {
+            nameOf(view, of, id);
+            return totalsKey(of, id);
+        }
+    }
+
     /** The routes by their names below {@code /api/reports/}. */
     Map<String, Routing.Call> byName() {
         Map<String, Routing.Call> calls = new LinkedHashMap<>();
@@ -35,7 +56,7 @@ final class ReportRoutes {
         calls.put("store", totalOf("store", SalesView.Of.STORE));
         calls.put("chain", totalOf("chain", SalesView.Of.CHAIN));
         calls.put("network", this::network);
-        calls.put("best-seller", exchange -> ranking(exchange, SalesView::sellers));
+        calls.put("best-seller", this::bestSellers);
         calls.put("best-store", exchange -> ranking(exchange, SalesView::stores));
         calls.put("best-chain", exchange -> ranking(exchange, SalesView::chains));
         calls.put("by-day", exchange -> totalsOverTime(exchange, "days", "date", false));
@@ -65,31 +86,26 @@ final class ReportRoutes {
 
     /** The totals by payment method or by customer, of the sales that have one; the highest hundred. */
     private CompletionStage<Reply> breakdown(Exchange exchange, String list, SalesView.By by) {
-        Period period = Query.of(exchange, "from", "to").period();
+        Query query = Query.of(exchange, "seller", "store", "chain", "from", "to");
+        Subject subject = Subject.of(query);
+        Period period = query.period();
         return report(exchange, view -> {
+            String key = subject.keyIn(view);
             ObjectNode answer = Json.list(
                     list,
-                    view.totalsBy(by, period, MAX_LINES),
+                    view.totalsBy(by, subject.of(), key, period, MAX_LINES),
                     each -> Json.total(Json.object().put("name", each.name()), each.total()));
-            return Json.total(answer, period, view.ofNetwork(period));
+            return Json.total(answer, period, view.total(subject.of(), key, period));
         });
     }
 
     /** The totals by day or month, of one seller, store or chain or of the whole network. */
     private CompletionStage<Reply> totalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
         Query query = Query.of(exchange, "seller", "store", "chain", "from", "to");
-        List<String> filters = FILTERS.keySet().stream()
-                .filter(name -> query.optional(name).isPresent())
-                .toList();
-        if (filters.size() > 1) {
-            throw Problem.of(400, "two-filters", "give one of seller, store and chain, or none for the whole network");
-        }
-        SalesView.Of of = filters.isEmpty() ? SalesView.Of.NETWORK : FILTERS.get(filters.get(0));
-        String id = filters.isEmpty() ? "" : query.text(filters.get(0));
+        Subject subject = Subject.of(query);
         Period period = byMonth ? wholeMonths(query.period()) : query.period();
         return report(exchange, view -> {
-            nameOf(view, of, id);
-            List<SalesView.Spanned> found = view.spans(of, totalsKey(of, id), period, byMonth);
+            List<SalesView.Spanned> found = view.spans(subject.of(), subject.keyIn(view), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
                         400, "period-too-long", "more than " + MAX_SPANS + " lines: give a shorter period, or months");
@@ -141,20 +157,32 @@ final class ReportRoutes {
         };
     }
 
-    /** A ranking, with its winners: the first and all with the same total. */
+    private CompletionStage<Reply> bestSellers(Exchange exchange) {
+        Query query = Query.of(exchange, "store", "chain", "from", "to");
+        Subject subject = Subject.of(query);
+        Period period = query.period();
+        return report(exchange, view -> {
+            String key = subject.keyIn(view);
+            return Json.total(
+                    withWinners(view.sellers(subject.of(), key, period)), period, view.total(subject.of(), key, period));
+        });
+    }
+
     private CompletionStage<Reply> ranking(
             Exchange exchange, BiFunction<SalesView, Period, List<SalesView.Ranked>> of) {
         Period period = Query.of(exchange, "from", "to").period();
-        return report(exchange, view -> {
-            List<SalesView.Ranked> ranking = of.apply(view, period);
-            ObjectNode answer = Json.object();
-            ArrayNode winners = answer.putArray("winners");
-            ranking.stream()
-                    .filter(r -> r.total().cents() == ranking.get(0).total().cents())
-                    .forEach(r -> winners.add(Json.ranked(r)));
-            ArrayNode all = answer.putArray("ranking");
-            ranking.forEach(r -> all.add(Json.ranked(r)));
-            return Json.total(answer, period, view.ofNetwork(period));
-        });
+        return report(exchange, view -> Json.total(withWinners(of.apply(view, period)), period, view.ofNetwork(period)));
+    }
+
+    /** A ranking, with its winners: the first and all with the same total. */
+    private static ObjectNode withWinners(List<SalesView.Ranked> ranking) {
+        ObjectNode answer = Json.object();
+        ArrayNode winners = answer.putArray("winners");
+        ranking.stream()
+                .filter(r -> r.total().cents() == ranking.get(0).total().cents())
+                .forEach(r -> winners.add(Json.ranked(r)));
+        ArrayNode all = answer.putArray("ranking");
+        ranking.forEach(r -> all.add(Json.ranked(r)));
+        return answer;
     }
 }

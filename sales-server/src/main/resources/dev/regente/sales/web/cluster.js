@@ -53,7 +53,7 @@ function paint() {
   paintSales(found[0]?.at ?? 0);
   ribbon(byId('ribbon'), allLeads(leader, past, found));
   paintMembers(all);
-  paintEvents(past);
+  paintEvents(past, isKnown());
 }
 
 const isFull = () => document.body.classList.contains('full');
@@ -78,7 +78,7 @@ function handleKey(event) {
 }
 
 start();
-byId('details').addEventListener('change', () => paintEvents(events()));
+byId('details').addEventListener('change', () => paintEvents(events(), isKnown()));
 byId('full').addEventListener('click', () => setFull(!isFull()));
 addEventListener('keydown', handleKey);
 document.addEventListener('fullscreenchange', () => document.fullscreenElement || setFull(false));

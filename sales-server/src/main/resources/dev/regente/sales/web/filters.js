@@ -31,6 +31,9 @@ export const period = () => ({ from: byId('from').value, to: byId('to').value })
 /** Returns the chosen store; without one, the chosen chain. */
 export const place = () => ({ chain: byId('store').value ? '' : byId('chain').value, store: byId('store').value });
 
+/** Returns the name of a result of `place`; undefined for all chains. */
+export const placeName = ({ chain, store }) => (store ? stores : chains).find((one) => one.id === (store || chain))?.name;
+
 /** Returns the query of an address with these parameters, without the empty ones. */
 export function query(parameters) {
   const text = new URLSearchParams(Object.entries(parameters).filter(([, value]) => value)).toString();

@@ -91,10 +91,11 @@ function replaceIfChanged(parent, children) {
   if (children.length !== parent.children.length || children.some((child, i) => parent.children[i] !== child)) show(parent, ...children);
 }
 
-export function paintEvents(events) {
+/** Shows the events. isKnown: whether a node has answered, without which an empty list means nothing. */
+export function paintEvents(events, isKnown) {
   const all = byId('details').checked;
   const shown = events.filter((line) => all || line.kind !== 'explain').reverse().slice(0, MAX_LINES);
-  byId('no-events').hidden = shown.length > 0;
+  byId('no-events').hidden = shown.length > 0 || !isKnown;
   show(byId('events'), ...shown.map((line) => make('li', {},
     make('time', { datetime: line.at }, moment(line.at)),
     make('span', { class: 'seen' }, say('event.seen', line.observer)),

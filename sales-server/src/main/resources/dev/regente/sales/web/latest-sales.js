@@ -8,6 +8,7 @@ import { hasKnownNames, loadNames, sellerName, storeName } from './names.js';
 import { ask } from './nodes.js';
 import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
+import { isUndo } from './undone.js';
 import { day, money, say } from './words.js';
 
 const PAGE = 25;
@@ -43,7 +44,10 @@ export async function showMore(isOutdated) {
 }
 
 /** Returns what distinguishes a sale from others of the same store, seller and value. */
-const details = (sale) => [Number(sale.amount) < 0 ? say('sales.return') : '', sale.product, sale.note, paymentName(sale.payment)].filter(Boolean).join(' · ');
+function details(sale) {
+  const texts = isUndo(sale) ? [say('sale.undone')] : [Number(sale.amount) < 0 ? say('sales.return') : '', sale.product, sale.note];
+  return [...texts, paymentName(sale.payment)].filter(Boolean).join(' · ');
+}
 
 /** Creates a button that shows the sale and asks for a reason before it voids the sale. */
 function voidButton(sale) {

@@ -47,7 +47,6 @@ addWords({
   'void.why': ['Say why; the reason is kept with the sale.', 'Diga o motivo; ele fica guardado com a venda.'],
   'void.confirm': ['Void the sale', 'Cancelar a venda'],
   'void.keep': ['Keep it', 'Manter'],
-  'busy': ['Loading…', 'Carregando…'],
   'accounts.title': ['Accounts and stores', 'Contas e lojas'],
   'accounts.name': ['Name', 'Nome'],
   'accounts.role': ['Role', 'Função'],

@@ -2,14 +2,14 @@
 
 import './manager-words.js';
 import { paintAccounts, startAccounts } from './accounts.js';
+import { loadBreakdowns, paintBreakdowns } from './breakdowns.js';
 import { byId, make } from './dom.js';
-import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, query, rememberFilters, startFilters } from './filters.js';
+import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, placeName, query, rememberFilters, startFilters } from './filters.js';
 import { start } from './frame.js';
 import { loadSales, paintSales, showFirstPage, showMore, startSales } from './latest-sales.js';
 import { begin, failed, session } from './login.js';
 import { hasKnownNames, loadNames, stores } from './names.js';
 import { ask } from './nodes.js';
-import { loadPayments, paintPayments } from './payment-totals.js';
 import { loadReports, paintReports } from './reports.js';
 import { checkTime } from './shop-clock.js';
 import { say, onLanguage, currentLanguage } from './words.js';
@@ -24,11 +24,20 @@ let reloadNeeded = false;
 // The filters of the figures on the page.
 let shown = null;
 let shownPeriod = null;
+let shownPlace = null;
+
+function noteFailure(error) {
+  reloadNeeded ||= error.status === 0 || error.status >= 500;
+}
+
+function paintFilterNames() {
+  if (shownPeriod) byId('period-name').textContent = [placeName(shownPlace), periodName(shownPeriod)].filter(Boolean).join(' · ');
+}
 
 const report = (error) => failed(error, (text) => {
   byId('work-error').textContent = text;
   byId('busy').textContent = '';
-  reloadNeeded ||= error.status === 0 || error.status >= 500;
+  noteFailure(error);
 });
 
 async function loadNamesAgain() {
@@ -47,6 +56,7 @@ async function load() {
     byId('busy').textContent = say('busy');
   }
   const days = namedPeriod();
+  const where = place();
   const [reports, page] = await Promise.all([loadReports(), loadSales()]);
   if (mine !== generation) return;
   if (!hasKnownNames(page.sales)) {
@@ -59,8 +69,9 @@ async function load() {
   for (const id of ['work-error', 'busy']) byId(id).textContent = '';
   rememberFilters();
   shownPeriod = days;
-  byId('period-name').textContent = periodName(days);
-  loadPayments(days);
+  shownPlace = where;
+  paintFilterNames();
+  loadBreakdowns({ from: days.from, to: days.to, ...where }, noteFailure);
   paintReports(reports);
   paintSales(page);
 }
@@ -145,8 +156,8 @@ onLanguage(() => {
   if (!session()) return;
   fillChoices();
   paintAccounts();
-  if (shownPeriod) byId('period-name').textContent = periodName(shownPeriod);
+  paintFilterNames();
   paintReports();
-  paintPayments();
+  paintBreakdowns();
   paintSales();
 });

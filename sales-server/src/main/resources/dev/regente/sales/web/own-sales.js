@@ -8,6 +8,7 @@ import { paymentName } from './payments.js';
 import { typedAt } from './sale-id.js';
 import { readingInDoubt, today } from './shop-clock.js';
 import { storeName } from './stores.js';
+import { isUndo } from './undone.js';
 import { day, money, say } from './words.js';
 
 // The server's limit for one request.
@@ -17,6 +18,9 @@ const FIRST_ROWS = 30;
 let sales = [];
 // Those that were recorded since the last load began: its answer may be without them.
 let added = [];
+// Whether a server has sent the sales of the chosen day, and whether the last attempt to load them has failed.
+let isKnown = false;
+let hasFailed = false;
 let rows = FIRST_ROWS;
 let generation = 0;
 let shownToday = '';
@@ -27,7 +31,7 @@ const cents = (amount) => Math.round(Number(amount) * 100);
 /** Returns the cents of a sale that can still come back. */
 const left = (sale) => sales.filter((one) => one.original === sale.id && !one.voided).reduce((sum, one) => sum + cents(one.amount), cents(sale.amount));
 
-const texts = (sale) => [sale.product, sale.note, storeName(sale.store), paymentName(sale.payment), typedAt(sale)].filter(Boolean);
+const texts = (sale) => [sale.product, isUndo(sale) ? '' : sale.note, storeName(sale.store), paymentName(sale.payment), typedAt(sale)].filter(Boolean);
 
 function askForReturn(sale) {
   openDialog({
@@ -53,9 +57,16 @@ function askForReturn(sale) {
   });
 }
 
+/** Returns what has become of a sale, in words; null if its goods can still come back. */
+function stateOf(sale) {
+  if (sale.voided) return say('own.void', sale.void?.reason ?? '');
+  if (isUndo(sale) || sales.some((one) => one.original === sale.id && !one.voided && isUndo(one))) return say('sale.undone');
+  if (Number(sale.amount) < 0) return say('own.return');
+  return left(sale) <= 0 ? say('own.returned') : null;
+}
+
 function row(sale) {
-  const returned = Number(sale.amount) < 0;
-  const state = sale.voided ? say('own.void', sale.void?.reason ?? '') : returned ? say('own.return') : left(sale) <= 0 ? say('own.returned') : null;
+  const state = stateOf(sale);
   const button = say('return.button');
   return make('li', { class: sale.voided ? 'voided' : null }, make('strong', {}, money(sale.amount)),
     make('span', { class: 'about' }, make('span', {}, make('bdi', {}, texts(sale)[0])), make('small', {}, make('bdi', {}, texts(sale).slice(1).join(' · ')))),
@@ -65,13 +76,20 @@ function row(sale) {
 
 const plain = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase();
 
+/** Returns the key of the text that says why the list is not known. */
+function whyUnknown() {
+  if (byId('day').value === '') return 'own.no-day';
+  return hasFailed || !navigator.onLine ? 'own.unknown' : 'busy';
+}
+
 export function paintOwnSales() {
   const wanted = plain(byId('search').value.trim());
   const found = sales.filter((sale) => plain([money(sale.amount), sale.amount, ...texts(sale)].join(' ')).includes(wanted));
   const valid = found.filter((sale) => !sale.voided);
   byId('own-title').textContent = byId('day').value === today() ? say('own.today') : say('own.title');
-  byId('own-total').textContent = say(valid.length === 1 ? 'own.one' : 'own.many', valid.length, money(valid.reduce((sum, sale) => sum + cents(sale.amount), 0) / 100));
-  show(byId('own-sales'), ...(found.length > 0 ? found.slice(0, rows).map(row) : [make('li', {}, say('own.none'))]));
+  byId('own-total').textContent = !isKnown ? '' : say(valid.length === 1 ? 'own.one' : 'own.many', valid.length, money(valid.reduce((sum, sale) => sum + cents(sale.amount), 0) / 100));
+  const remark = !isKnown ? whyUnknown() : found.length === 0 ? 'own.none' : null;
+  show(byId('own-sales'), ...found.slice(0, rows).map(row), ...(remark ? [make('li', {}, say(remark))] : []));
   byId('own-more').hidden = found.length <= rows;
 }
 
@@ -92,20 +110,43 @@ export async function loadOwnSales() {
     } while (after && mine === generation);
     if (mine !== generation || session()?.cpf !== cpf) return;
     byId('own-error').textContent = '';
+    isKnown = true;
+    hasFailed = false;
     const ids = new Set(loaded.map((sale) => sale.id));
     sales = added.filter((sale) => !ids.has(sale.id)).concat(loaded);
     paintOwnSales();
   } catch (error) {
     failed(error, (text) => {
+      if (mine !== generation) return;
       byId('own-error').textContent = text;
+      markOwnSalesFailed();
     });
   }
 }
 
-function changeDay() {
-  sales = [];
-  rows = FIRST_ROWS;
+/** Notes that no server has answered. */
+export function markOwnSalesFailed() {
+  hasFailed = true;
   paintOwnSales();
+}
+
+/** Loads the sales again if the last attempt has failed. */
+export function retryOwnSales() {
+  if (!hasFailed) return;
+  hasFailed = false;
+  loadOwnSales();
+}
+
+function forget() {
+  sales = [];
+  isKnown = hasFailed = false;
+  rows = FIRST_ROWS;
+  byId('own-error').textContent = '';
+  paintOwnSales();
+}
+
+function changeDay() {
+  forget();
   loadOwnSales();
 }
 
@@ -127,11 +168,17 @@ export function addOwnSale(sale) {
   }
 }
 
-/** Shows today's sales of the person who has logged in. */
-export function openOwnSales() {
+/** Shows today's list as not known yet, and nothing of the person who used this tab before. */
+export function clearOwnSales() {
   byId('day').value = shownToday = today();
   byId('search').value = '';
-  changeDay();
+  forget();
+}
+
+/** Shows today's sales of the person who has logged in. */
+export function openOwnSales() {
+  clearOwnSales();
+  loadOwnSales();
 }
 
 /** Prepares the list. returned: gets each return. */

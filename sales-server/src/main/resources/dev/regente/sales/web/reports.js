@@ -40,14 +40,13 @@ export async function loadReports() {
   const where = place();
   const part = where.store ? 'store' : where.chain ? 'chain' : 'network';
   const report = (name, filter) => get('/api/reports/' + name + query({ ...days, ...filter }));
-  const [total, bestSellers, bestStores, bestChains, spans] = await Promise.all([
+  const [total, bestStores, bestChains, spans] = await Promise.all([
     report(part, where),
-    report('best-seller'),
-    report('best-store'),
-    report('best-chain'),
+    where.store ? null : report('best-store'),
+    part === 'network' ? report('best-chain') : null,
     isDaily(days.from, days.to) ? report('by-day', where) : report('by-month', where).then((whole) => cutToPeriod(whole, part, where, days)),
   ]);
-  return { total, bestSellers, bestStores, bestChains, spans, part };
+  return { total, bestStores, bestChains, spans, chain: where.chain };
 }
 
 function nextSpan(span, byDay) {
@@ -67,24 +66,22 @@ function fillGaps(spans, byDay) {
   return all.length > MAX_BARS ? spans : all;
 }
 
-function paintBest(element, ranked) {
+/** Shows the first of a ranking, and all with the same total. */
+export function paintBest(element, ranked) {
   const names = ranked.filter((one) => one.total === ranked[0].total).map((one) => one.name).join(', ');
   show(element, names ? make('bdi', {}, names) : say('figure.none'), names ? make('small', {}, money(ranked[0].total)) : '');
 }
 
-/** Shows the rankings: stores within the chosen chain, sellers and chains over all chains, as their titles say. */
+/** Shows the rankings of chains and stores, unless only one of them is chosen. */
 function paintRankings() {
+  const { bestChains, bestStores, chain } = data;
+  byId('chains').parentElement.hidden = !bestChains;
+  for (const id of ['best-store', 'stores']) byId(id).parentElement.hidden = !bestStores;
+  if (bestChains) ranking(byId('chains'), bestChains.ranking, say('rank.chains'));
+  if (!bestStores) return;
   const of = new Map(stores.map((one) => [one.id, one.chain]));
-  const chain = byId('chain').value;
-  const ranked = data.bestStores.ranking.filter((one) => chain === '' || of.get(one.id) === chain);
-  const all = data.part === 'network' ? '' : ` (${say('chain.all').toLowerCase()})`;
-  byId('best-seller-title').textContent = say('figure.seller') + all;
-  byId('sellers-title').textContent = say('rank.sellers') + all;
-  byId('payments-title').textContent = say('rank.payments') + all;
-  paintBest(byId('best-seller'), data.bestSellers.ranking);
+  const ranked = bestStores.ranking.filter((one) => chain === '' || of.get(one.id) === chain);
   paintBest(byId('best-store'), ranked);
-  ranking(byId('chains'), data.bestChains.ranking, say('rank.chains'));
-  ranking(byId('sellers'), data.bestSellers.ranking, say('rank.sellers'));
   ranking(byId('stores'), ranked, say('rank.stores'));
 }
 

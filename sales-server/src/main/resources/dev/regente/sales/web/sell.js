@@ -6,11 +6,12 @@ import { start } from './frame.js';
 import { begin, failed, get, session } from './login.js';
 import { learnNodes } from './nodes.js';
 import { discard, isFragile, keep, startSending, waiting, waitingOfOthers } from './outbox.js';
-import { addOwnSale, followToday, openOwnSales, paintOwnSales, startOwnSales } from './own-sales.js';
+import { addOwnSale, clearOwnSales, followToday, markOwnSalesFailed, openOwnSales, paintOwnSales, retryOwnSales, startOwnSales } from './own-sales.js';
 import { correct, openForm, paintChoices, paintQuestion, refreshForm, startForm } from './sale-form.js';
 import { checkTime, isDayInDoubt, onTime } from './shop-clock.js';
 import { device } from './storage.js';
 import { learnStores, storeName } from './stores.js';
+import { isUndo } from './undone.js';
 import { day, hasText, money, problem, say, onLanguage } from './words.js';
 
 const UNDO_MILLIS = 15000;
@@ -25,12 +26,12 @@ let undoTimer = null;
 let isLoading = false;
 let isLoaded = false;
 
-const amountOf = (sale) => (sale.returned ? say('last.return', money(sale.amount)) : money(sale.amount));
+const amountOf = (sale) => (sale.returned ? say(isUndo(sale) ? 'last.undo' : 'last.return', money(sale.amount)) : money(sale.amount));
 
 function lastState() {
   if (!last) return ['', ''];
   const amount = amountOf(last.item.sale);
-  if (last.recorded) return ['recorded', say('last.recorded', amount)];
+  if (last.recorded) return ['recorded', isUndo(last.item.sale) ? say('last.undone', money(last.item.sale.amount)) : say('last.recorded', amount)];
   const kept = waiting(last.item.cpf).find((one) => one.sale.id === last.item.sale.id);
   if (kept?.refused) return ['refused', say('last.refused', amount, problem(kept.refused))];
   if (!trouble && navigator.onLine) return ['', say('last.sending', amount)];
@@ -96,7 +97,7 @@ function record(sale, reading) {
 function undo() {
   const { id, store, amount, payment } = last.item.sale;
   const { date } = last.recorded ?? last.item.sale;
-  record({ returned: true, original: id, store, amount, payment, date, note: say('undo.note') }, last.recorded ? null : last.item.reading);
+  record({ returned: true, original: id, store, amount, payment, date, note: say('sale.undone') }, last.recorded ? null : last.item.reading);
   byId('amount').focus();
 }
 
@@ -112,7 +113,7 @@ async function load() {
     openOwnSales();
   } catch (error) {
     // the next event of a coordinator repeats it
-    failed(error, () => {});
+    failed(error, markOwnSalesFailed);
   } finally {
     isLoading = false;
   }
@@ -126,6 +127,7 @@ function watchClock() {
 
 function enter() {
   openForm(session().cpf);
+  clearOwnSales();
   sending = startSending(session(), {
     recorded(item, sale) {
       trouble = null;
@@ -166,8 +168,12 @@ begin({
     if (name !== 'cluster' || !event.leader) return;
     device.set(NODES, event.nodes.map(({ http }) => ({ http })));
     if (trouble) sending.wake();
-    if (isLoaded) watchClock();
-    else load();
+    if (isLoaded) {
+      watchClock();
+      retryOwnSales();
+    } else {
+      load();
+    }
   },
 });
 onTime(() => {

@@ -22,6 +22,8 @@ const WORDS = {
   'sales.more': ['More', 'Mais'],
   'store.all': ['All stores', 'Todas as lojas'],
   'problem.nobody-left': ['no other node answers that could pass it on', 'nenhum outro nó responde para repassar o pedido'],
+  'busy': ['Loading…', 'Carregando…'],
+  'sale.undone': ['undone', 'desfeita'],
   'problem.no-node': ['No node answers; it was tried for 10 seconds.', 'Nenhum nó responde; foram 10 segundos de tentativas.'],
   'problem.wrong-login': ['The CPF or the password is wrong.', 'O CPF ou a senha não confere.'],
   'problem.session-expired': ['The session has expired; log in again.', 'A sessão venceu; entre de novo.'],

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.http.HttpFixture.Answer;
 import java.nio.file.Path;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -70,6 +71,29 @@ class ReturnsIT {
         assertThat(server.get("/api/reports/customers" + day, lucas).json().path("customers"))
                 .hasToString("[{\"name\":\"Bia\",\"count\":1,\"total\":\"100.00\"}]");
         assertThat(server.get("/api/sales.csv" + day, lucas).response().body()).contains(",-30.00,,,no,,pix,,a\r\n");
+    }
+
+    @Test
+    void breakdownsCountOnlyTheirStoreOrChain() {
+        String paid = ", 'payment': 'pix', 'customer': 'Bia'";
+        sell("a", "100.00", paid);
+        sell("r", "30.00", paid + ", 'returned': true");
+        for (String store : new String[] {"martins-2", "atakadao-leste"}) {
+            String body = "{'id': '%s', 'store': '%1$s', 'amount': '5.00', 'date': '2026-02-27'%s}".formatted(store, paid);
+            assertThat(server.post("/api/sales", ana, body.replace('\'', '"')).status()).isEqualTo(201);
+        }
+        var lists = Map.of("payments", "payments", "customers", "customers", "best-seller", "ranking");
+        var totals = Map.of("", "80.00", "&store=martins-1", "70.00", "&chain=lojas-martins", "75.00");
+        lists.forEach((report, list) -> {
+            String path = "/api/reports/" + report + "?from=2026-02-27&to=2026-02-27";
+            totals.forEach((filter, total) -> {
+                var answer = server.get(path + filter, lucas).json();
+                assertThat(answer.path("total").asText()).as(report + filter).isEqualTo(total);
+                assertThat(answer.path(list).findValuesAsText("total")).as(report + filter).containsExactly(total);
+            });
+            assertThat(server.get(path + "&store=none", lucas).reason()).isEqualTo("unknown-store");
+            assertThat(server.get(path + "&store=martins-1&chain=atakadao", lucas).reason()).isEqualTo("two-filters");
+        });
     }
 
     /** Sellers see their own sales only, and so no amount of another's. */

@@ -1,0 +1,65 @@
+// The totals by payment method and by seller on the manager's page. The server may read each sale for them, so the other figures do not wait.
+
+import { ranking } from './charts.js';
+import { byId, make, show } from './dom.js';
+import { query } from './filters.js';
+import { failed, get, session } from './login.js';
+import { paymentLines } from './payments.js';
+import { paintBest } from './reports.js';
+import { say } from './words.js';
+
+/** Returns a report that is loaded with one request at a time. ids: the elements that `paintReport` fills. */
+function breakdown(name, ids, paintReport) {
+  // The query of the filters on the page, and its report if that has arrived.
+  let wanted = null;
+  let report = null;
+  let isLoading = false;
+  let isOutdated = false;
+
+  const showText = (text, kind) => ids.forEach((id) => show(byId(id), make('small', { class: kind }, text)));
+  const paint = () => (report ? paintReport(report) : showText(say('busy'), null));
+
+  async function load(filters, onError) {
+    if (wanted !== query(filters)) {
+      wanted = query(filters);
+      report = null;
+      paint();
+    }
+    isOutdated = true;
+    if (isLoading) return;
+    isLoading = true;
+    while (isOutdated && session()) {
+      isOutdated = false;
+      const asked = wanted;
+      try {
+        const loaded = await get('/api/reports/' + name + asked);
+        if (asked === wanted) {
+          report = loaded;
+          paint();
+        }
+      } catch (error) {
+        failed(error, (text) => {
+          // the other reports have accepted these filters; a coordinator before 0.5 takes no store or chain here
+          if (asked === wanted) showText(error.status === 400 ? say('problem.old-node') : text, 'error');
+          onError(error);
+        });
+      }
+    }
+    isLoading = false;
+  }
+
+  return { paint, load };
+}
+
+const ALL = [
+  breakdown('payments', ['payments'], (report) => ranking(byId('payments'), paymentLines(report), say('rank.payments'))),
+  breakdown('best-seller', ['sellers', 'best-seller'], (report) => {
+    paintBest(byId('best-seller'), report.ranking);
+    ranking(byId('sellers'), report.ranking, say('rank.sellers'));
+  }),
+];
+
+export const paintBreakdowns = () => ALL.forEach((one) => one.paint());
+
+/** Loads and shows the totals for {from, to, chain, store}. onError: gets each refusal, after it is shown. */
+export const loadBreakdowns = (filters, onError) => ALL.forEach((one) => one.load(filters, onError));
