@@ -136,7 +136,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
     void nothingOnTheStageCoversANote(String language) throws IOException {
         open(page() + "?lang=" + language);
         load("/covered-notes.js");
-        for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}}) {
+        for (int[] size : new int[][] {{1280, 720}, {1920, 1080}, {375, 667}, {390, 844}, {667, 375}, {844, 390}}) {
             browser.viewport(size[0], size[1]);
             assertThat((List<?>) browser.ask("coveredNotes()"))
                     .as("%d x %d", size[0], size[1])
@@ -145,17 +145,22 @@ class NeverMisleadsIT extends PlaygroundFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"en, desktop", "pt, desktop", "en, phone", "pt, phone"})
+    @CsvSource({"en, desktop", "pt, desktop", "en, phone", "pt, phone", "en, sideways", "pt, sideways"})
     void everythingFitsTheScreen(String language, String device) {
         if (device.equals("phone")) {
             browser.phone(375, 667);
+        } else if (device.equals("sideways")) {
+            browser.phone(667, 375);
         } else {
             browser.viewport(1280, 720);
         }
         String name = device + "-" + language;
         open(page() + "?lang=" + language);
         browser.awaitText("#purpose", language.equals("en") ? "elects a leader so that" : "elege um líder para que");
-        assertThat(List.of("#purpose", "#play")).allMatch(browser::inWindow);
+        assertThat(List.of("#purpose", "#says", "#stage", "#play")).allMatch(browser::inWindow);
+        if (!device.equals("phone")) { // upright, it begins at the lower edge
+            assertThat(browser.inWindow("#timeline")).isTrue();
+        }
         assertThat(misplaced()).isEqualTo(List.of());
         browser.picture("first-" + name);
         setOption("algorithm", "database"); // it has the longest name
@@ -176,6 +181,7 @@ class NeverMisleadsIT extends PlaygroundFixture {
         assertThat(misplaced()).isEqualTo(List.of());
         assertThat(browser.accessibilityViolations()).isEmpty();
         browser.picture("challenge-" + name);
+        assertThat(List.of("#tries", "#stage")).allMatch(browser::inWindow);
 
         scenario("two-changes-of-members-elect-two-leaders");
         showAt("4500");

@@ -7,6 +7,7 @@ import dev.regente.sim.cli.SimCommand;
 import dev.regente.sim.files.ScenarioSource;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.Proposition;
 import dev.regente.sim.view.LiveServer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -225,7 +226,7 @@ class PlaygroundIT extends PlaygroundFixture {
         challenge("two-leaders", "Make two nodes lead at once");
         assertThat(browser.text("#tries")).contains("press Play");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
-                .startsWith("Not yet: it never happens that two nodes lead at once. Press Play");
+                .startsWith("Not yet: it never happens that two nodes lead at once. At the end node 4 leads. Press Play");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
                 .startsWith("Done in one move")
@@ -254,6 +255,50 @@ class PlaygroundIT extends PlaygroundFixture {
         browser.ask("playground.page.seek(playground.page.run.film.end)");
         browser.awaitText("#tries", "Done in one move");
         assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    /** A broken rule ends the run before the task's own expectation is judged. */
+    @Test
+    void challengeThatBreaksARuleSaysWhichOne() {
+        open(page());
+        browser.script("playground.page.open({yaml: arguments[0], whole: true})", """
+                name: Stop node 1
+                seed: 1
+                until: 20s
+                cluster: { algorithm: bully, safety: leased, nodes: 3, without: [pre-check] }
+                expect: { always: [no-votes-when-cut-off], sometimes: [crashed(1)] }
+                """);
+        browser.awaitText("#tries", "Stop node 1");
+        showAt("6000");
+        assertThat(resultOf("cut([[1, 2], [1, 3]])")).startsWith("Not yet: a node without a majority starts a new term, which ends the run.");
+        browser.picture("broken-rule");
+        browser.click("#language");
+        browser.awaitText("#tries", "Ainda não: um nó sem maioria inicia um novo mandato, o que encerra a execução.");
+        for (String name : Proposition.names()) {
+            assertThat(browser.ask("[0, 1, 2, 4].some(count => !ExpectationWords.property('" + name
+                            + "(' + '1 '.repeat(count) + ')').includes('vale a condição'))"))
+                    .as("words for %s", name)
+                    .isEqualTo(true);
+        }
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void keysAreIgnoredUntilThePageHasLoaded() {
+        browser.beforeEachPage("const post = Worker.prototype.postMessage, held = [];"
+                + "Worker.prototype.postMessage = function (message) { held.push(() => post.call(this, message)); window.isHeld = true };"
+                + "window.release = () => { Worker.prototype.postMessage = post; held.forEach(send => send()) }");
+        browser.open(page());
+        browser.await("window.isHeld === true");
+        browser.press(" 1hudlst?+", Keys.ARROW_LEFT, Keys.ARROW_RIGHT, Keys.PAGE_UP, Keys.PAGE_DOWN);
+        browser.press(Keys.TAB, Keys.ARROW_DOWN, Keys.ENTER);
+        assertThat(browser.ask("document.activeElement === document.body")).isEqualTo(true);
+        browser.script("release()");
+        browser.await("playground.ready");
+        assertThat(browser.consoleErrors()).isEmpty();
+        assertThat(browser.count("dialog[open]")).isZero();
+        browser.press("l");
+        browser.awaitText("#purpose", "elege um líder");
     }
 
     @Test

@@ -51,9 +51,14 @@ const ExpectationWords = {
     [/^at (?<time>\S+): (?<p>.+)$/, "at {time} it is not so that {p}", "aos {time} não é verdade que {p}"],
   ],
 
+  /** Says what happens if this rule of the simulator is broken; undefined if there is no such rule. */
+  broken(rule) { return Explained.own(StoryWords[Words.language].rules, rule)?.replace(/^./, first => first.toLowerCase()); },
+
   property(text = "") {
     const [, not, name = text, list = ""] = /^(not )?([\w-]+)(?:\((.*)\))?$/.exec(text) || [], values = list.replace("->", "→").split(" ").filter(each => each);
     const known = Explained.own(ExpectationWords.properties, name + " " + values.length);
+    const broken = !known && ExpectationWords.broken(name);
+    if (broken) return not ? broken : Words.either(ExpectationWords.not, [broken]);
     const said = known ? Words.either(known, values) : Words.either(ExpectationWords.other, [[name, ...values].join(" ").replaceAll("-", " ")]);
     return not ? Words.either(ExpectationWords.not, [said]) : said;
   },

@@ -24,14 +24,25 @@ class Challenge {
   }
 
   /** Says what the task is; after a move, whether it is done. The simulator knows that before the reader has watched it. */
-  static says({film, over, choices = [], changedAt, shown}, time, playing) {
+  static says({film, over, stopped, choices = [], changedAt, shown}, time, playing, story) {
     const words = Words.get("playground"), moves = Challenge.moves(choices), {result} = film;
     if (!moves) return Words.fill(words.task, [film.head.name, playing ? "" : words.thenPlay]);
     if (!over) return words.busy;
     const watch = !playing && shown <= changedAt && time < film.end - 100 ? words.watch : ""; // until the reader goes on
     if (result?.held) return [moves === 1 ? words.doneAtOnce : Words.fill(words.done, [moves]), watch || words.keep].join(" ");
-    const broken = (result?.expectations || []).filter(each => !each.held), first = broken.find(each => each.text.startsWith("always")) || broken[0];
-    const why = first && ExpectationWords.missed(first.text);
-    return [Words.fill(words.missed, [why ? ": " + why : ""]), watch, first?.text.startsWith("always") ? words.otherwise : words.again].filter(each => each).join(" ");
+    const {why, final} = Challenge.failure(film, stopped);
+    const instead = final ? null : story.find(each => each.kind === "end");
+    return [Words.fill(words.missed, [": " + why]), instead && instead.text + ".", watch, final ? words.otherwise : words.again].filter(each => each).join(" ");
+  }
+
+  /** Says why a run misses its task. If that is `final`, a later move cannot help. A broken rule comes first, because it ends the run. */
+  static failure({result, found}, stopped) {
+    const words = Words.get("playground"), missed = (result?.expectations || []).filter(each => !each.held).map(each => each.text);
+    const forbidden = missed.find(text => text.startsWith("always")), rule = found.find(each => !each.finding)?.property;
+    const broken = rule && ExpectationWords.broken(rule);
+    if (forbidden && !broken) return {why: ExpectationWords.missed(forbidden), final: true};
+    if (rule) return {why: Words.fill(words.endsEarly, [broken || ExpectationWords.property("not " + rule)]), final: true};
+    if (stopped || !missed.length) return {why: words.unfinished, final: true};
+    return {why: missed.slice(0, 2).map(ExpectationWords.missed).join("; "), final: false};
   }
 }

@@ -10,6 +10,7 @@ class Details {
   /** Shows a trace with this event selected. */
   async show(trace, event) {
     this.shown = trace;
+    this.tell = null; // until the viewer has loaded
     this.frame = document.createElement("iframe");
     this.frame.title = Words.get("playground").details;
     const loaded = new Promise(done => { this.frame.onload = done; });
@@ -33,7 +34,7 @@ class Details {
 
   /** Applies the language and colours of the surrounding page. */
   speak(event) {
-    if (!this.open) return;
+    if (!this.open || !this.tell) return;
     this.back.textContent = "← " + Words.get("playground").picture;
     this.tell(this.shown, event ?? this.frame.contentWindow.regente.selected, {language: Words.language, dark: document.documentElement.dataset.theme === "dark"});
   }

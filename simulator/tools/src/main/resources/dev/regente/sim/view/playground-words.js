@@ -85,7 +85,8 @@ Words.all.en.playground = {
     "one-cut": ["Stop the whole cluster with one cut", "Nodes 1 and 2 are dead already. You may not kill another."],
   },
   task: "{0}: click a node, a message or a link{1}.", thenPlay: ", then press Play", done: "Done in {0} moves. Can you do it in fewer?", doneAtOnce: "Done in one move: nobody needs fewer.",
-  missed: "Not yet{0}.", watch: "Press Play to watch.", keep: "“Share…” keeps your solution.", again: "Make another move, or undo.", otherwise: "Undo, and try something else.",
+  missed: "Not yet{0}.", endsEarly: "{0}, which ends the run", unfinished: "the run stops before its end, so the task cannot be checked",
+  watch: "Press Play to watch.", keep: "“Share…” keeps your solution.", again: "Make another move, or undo.", otherwise: "Undo, and try something else.",
   stories: {
     "principal-returns": ["The boss comes back", "Node 4 leads in place of node 5. Now 5 returns."],
     "a-partition-makes-two-leaders": ["Two leaders", "The textbook's algorithm in a split network."],
@@ -184,7 +185,8 @@ Words.all.pt.playground = {
     "one-cut": ["Pare o cluster inteiro com um só corte", "Os nós 1 e 2 já caíram. Você não pode derrubar outro."],
   },
   task: "{0}: clique num nó, numa mensagem ou num enlace{1}.", thenPlay: ", e aperte Continuar", done: "Feito em {0} ações. Consegue com menos?", doneAtOnce: "Feito com uma só ação: não dá para usar menos.",
-  missed: "Ainda não{0}.", watch: "Aperte Continuar para ver.", keep: "“Enviar…” guarda a sua solução.", again: "Faça outra ação, ou desfaça.", otherwise: "Desfaça e tente outra coisa.",
+  missed: "Ainda não{0}.", endsEarly: "{0}, o que encerra a execução", unfinished: "a execução para antes do fim, e a tarefa não pode ser verificada",
+  watch: "Aperte Continuar para ver.", keep: "“Enviar…” guarda a sua solução.", again: "Faça outra ação, ou desfaça.", otherwise: "Desfaça e tente outra coisa.",
   stories: {
     "principal-returns": ["O titular volta", "O nó 4 lidera no lugar do nó 5. Agora o 5 volta."],
     "a-partition-makes-two-leaders": ["Dois líderes", "O algoritmo do livro numa rede dividida."],

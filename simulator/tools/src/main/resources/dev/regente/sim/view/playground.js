@@ -6,6 +6,8 @@ class Playground {
     const loading = document.getElementById("loading");
     loading.textContent = Words.get("playground").busy;
     window.playground = {ready: false};
+    const controls = document.querySelectorAll("body > :is(header, main, footer)");
+    controls.forEach(each => { each.inert = true; }); // the keyboard would reach them behind the notice
     try {
       const page = new Playground(await Engine.start());
       const found = await Sharing.found();
@@ -13,6 +15,8 @@ class Playground {
       else if (document.body.dataset.token) await page.open(null);
       else await page.openOwn();
       loading.hidden = true;
+      controls.forEach(each => { each.inert = false; });
+      document.addEventListener("keydown", event => page.key(event));
       page.expose();
     } catch (error) {
       loading.textContent = Words.fill(Words.get("playground").failed, [error.message]);
@@ -246,7 +250,7 @@ class Playground {
 
   /** Returns a suggestion that the reader has not tried yet. */
   suggestion(nodes, leaders) {
-    if (this.run.challenge) return Challenge.says(this.run.course, this.time, this.playing);
+    if (this.run.challenge) return Challenge.says(this.run.course, this.time, this.playing, this.story);
     const {words, tried} = this, down = nodes.find(node => !node.up), say = (key, value) => Words.fill(words.tries[key], [value]);
     if (this.run.film.whole && !tried.size) return this.setup.lacksRules && this.run.course.over && this.time >= this.run.film.end - 1 ? words.compare[this.setup.chosen.rules] : "";
     if (!this.setup.recovers) return tried.has("past") ? say("free") : this.time < this.run.film.end - 1 ? say("lose") : say("past");
@@ -380,7 +384,6 @@ class Playground {
     narrow.addEventListener("change", place);
     place(); // a narrow player has no room for them; the upper corners of the stage are free
     document.addEventListener("fullscreenchange", () => document.documentElement.classList.toggle("full", !!document.fullscreenElement));
-    document.addEventListener("keydown", event => this.key(event));
     addEventListener("hashchange", async () => { try { await this.open(await Sharing.found()); } catch (error) { this.fail(error); } });
   }
 
