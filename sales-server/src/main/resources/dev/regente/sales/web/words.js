@@ -45,7 +45,7 @@ const WORDS = {
   'problem.unknown-sale': ['There is no such sale.', 'Esta venda não existe.'],
   'problem.return-too-large': ['More than what is left of this sale cannot come back.', 'A devolução é maior do que o que resta desta venda.'],
   'problem.other-content': ['The id of a line is already that of another sale.', 'O id de uma linha já é de outra venda.'],
-  'problem.recorded-again': ['These sales were recorded again after they had been taken back: now they would count twice. Press the button once more to bring them back all the same.', 'Estas vendas foram registradas de novo depois do cancelamento: agora contariam duas vezes. Clique no botão mais uma vez para recuperá-las mesmo assim.'],
+  'problem.recorded-again': ['These sales were recorded again after they had been voided: now they would count twice. Press the button once more to restore them all the same.', 'Estas vendas foram registradas de novo depois do cancelamento: agora contariam duas vezes. Clique no botão mais uma vez para recuperá-las mesmo assim.'],
   'problem.future-date': ['The day is in the future.', 'A data está no futuro.'],
   'problem.account-closed': ['The account is closed; a manager can open it again.', 'A conta foi encerrada; um gerente pode reabri-la.'],
   'problem.cpf-taken': ['There is an account with this CPF already.', 'Este CPF já está cadastrado.'],
