@@ -88,9 +88,10 @@ class ManagerPageIT extends PagesFixture {
 
     /** Waits until the page shows exactly these rankings, and each adds up to the total. */
     private void awaitSumOfEachList(int total, String... ids) {
-        browser.await("[...document.querySelectorAll('.columns .card:not([hidden]) > div:not(.chart)')].map(list => list.id + ' '"
-                + " + [...list.querySelectorAll('td.number')].reduce((sum, cell) => sum + +cell.textContent.replace(/\\D/g, ''), 0) / 100)"
-                + ".join() === '" + String.join(" " + total + ",", ids) + " " + total + "'");
+        browser.await(
+                "[...document.querySelectorAll('.columns .card:not([hidden]) > div:not(.chart)')].map(list => list.id + ' '"
+                        + " + [...list.querySelectorAll('td.number')].reduce((sum, cell) => sum + +cell.textContent.replace(/\\D/g, ''), 0) / 100)"
+                        + ".join() === '" + String.join(" " + total + ",", ids) + " " + total + "'");
     }
 
     @Test

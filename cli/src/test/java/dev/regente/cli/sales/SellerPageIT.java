@@ -158,7 +158,8 @@ class SellerPageIT extends PagesFixture {
         browser.awaitText("#last", "R$ 44,40: desfeita.");
         assertThat(recorded(SellerPage.ANA, "duplo")).containsExactly("44.40");
         assertThat(List.of(browser.text("#own-sales li"), browser.text("#own-sales li + li")))
-                .allSatisfy(line -> assertThat(line).containsOnlyOnce("desfeita").doesNotContain("devol"));
+                .allSatisfy(
+                        line -> assertThat(line).containsOnlyOnce("desfeita").doesNotContain("devol"));
         takePictures("sell-undone");
         browser.click("#logout");
         page.logIn(cluster.address(1));
@@ -225,9 +226,11 @@ class SellerPageIT extends PagesFixture {
             browser.phone(size[0], size[1]);
             browser.script("scrollTo(0, 0)");
             assertThat(List.of("#amount", "#payment", "#record")).allMatch(browser::inWindow);
-            assertThat(browser.script("const [payment, record] = ['payment', 'record'].map(id =>"
-                            + " document.getElementById(id).getBoundingClientRect());"
-                            + "return payment.bottom <= record.top || payment.top < record.bottom && payment.right <= record.left"))
+            assertThat(
+                            browser.script(
+                                    "const [payment, record] = ['payment', 'record'].map(id =>"
+                                            + " document.getElementById(id).getBoundingClientRect());"
+                                            + "return payment.bottom <= record.top || payment.top < record.bottom && payment.right <= record.left"))
                     .as("above or to the left, at %d px", size[0])
                     .isEqualTo(true);
             assertThat(browser.tooWide()).isFalse();

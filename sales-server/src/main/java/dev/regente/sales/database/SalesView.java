@@ -385,7 +385,8 @@ public class SalesView {
 
     /** Ranks by reading each sale of the period: there are no running totals for two fields at once. */
     private List<Ranked> rankSales(String columns, String where, Of of, String id, Period period, String limit) {
-        List<Object> values = new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
+        List<Object> values =
+                new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
         if (of != Of.NETWORK) {
             values.add(id);
         }
@@ -411,8 +412,7 @@ public class SalesView {
         values.add(filter.period().to().toString());
         filter.seller().ifPresent(seller -> add(sql, values, Of.SELLER.salesCondition, seller.digits()));
         filter.store().ifPresent(store -> add(sql, values, Of.STORE.salesCondition, store));
-        filter.chain()
-                .ifPresent(chain -> add(sql, values, Of.CHAIN.salesCondition, chain));
+        filter.chain().ifPresent(chain -> add(sql, values, Of.CHAIN.salesCondition, chain));
         filter.voided().ifPresent(voided -> sql.append(" AND voided_by IS " + (voided ? "NOT NULL" : "NULL")));
         filter.after().ifPresent(after -> {
             add(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());

@@ -35,7 +35,8 @@ final class ReportRoutes {
                     .filter(name -> query.optional(name).isPresent())
                     .toList();
             if (filters.size() > 1) {
-                throw Problem.of(400, "two-filters", "give one of seller, store and chain, or none for the whole network");
+                throw Problem.of(
+                        400, "two-filters", "give one of seller, store and chain, or none for the whole network");
             }
             return filters.isEmpty()
                     ? new Subject(SalesView.Of.NETWORK, "")
@@ -164,14 +165,17 @@ final class ReportRoutes {
         return report(exchange, view -> {
             String key = subject.keyIn(view);
             return Json.total(
-                    withWinners(view.sellers(subject.of(), key, period)), period, view.total(subject.of(), key, period));
+                    withWinners(view.sellers(subject.of(), key, period)),
+                    period,
+                    view.total(subject.of(), key, period));
         });
     }
 
     private CompletionStage<Reply> ranking(
             Exchange exchange, BiFunction<SalesView, Period, List<SalesView.Ranked>> of) {
         Period period = Query.of(exchange, "from", "to").period();
-        return report(exchange, view -> Json.total(withWinners(of.apply(view, period)), period, view.ofNetwork(period)));
+        return report(
+                exchange, view -> Json.total(withWinners(of.apply(view, period)), period, view.ofNetwork(period)));
     }
 
     /** A ranking, with its winners: the first and all with the same total. */

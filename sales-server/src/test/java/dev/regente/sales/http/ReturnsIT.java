@@ -79,8 +79,10 @@ class ReturnsIT {
         sell("a", "100.00", paid);
         sell("r", "30.00", paid + ", 'returned': true");
         for (String store : new String[] {"martins-2", "atakadao-leste"}) {
-            String body = "{'id': '%s', 'store': '%1$s', 'amount': '5.00', 'date': '2026-02-27'%s}".formatted(store, paid);
-            assertThat(server.post("/api/sales", ana, body.replace('\'', '"')).status()).isEqualTo(201);
+            String body =
+                    "{'id': '%s', 'store': '%1$s', 'amount': '5.00', 'date': '2026-02-27'%s}".formatted(store, paid);
+            assertThat(server.post("/api/sales", ana, body.replace('\'', '"')).status())
+                    .isEqualTo(201);
         }
         var lists = Map.of("payments", "payments", "customers", "customers", "best-seller", "ranking");
         var totals = Map.of("", "80.00", "&store=martins-1", "70.00", "&chain=lojas-martins", "75.00");
@@ -89,10 +91,14 @@ class ReturnsIT {
             totals.forEach((filter, total) -> {
                 var answer = server.get(path + filter, lucas).json();
                 assertThat(answer.path("total").asText()).as(report + filter).isEqualTo(total);
-                assertThat(answer.path(list).findValuesAsText("total")).as(report + filter).containsExactly(total);
+                assertThat(answer.path(list).findValuesAsText("total"))
+                        .as(report + filter)
+                        .containsExactly(total);
             });
             assertThat(server.get(path + "&store=none", lucas).reason()).isEqualTo("unknown-store");
-            assertThat(server.get(path + "&store=martins-1&chain=atakadao", lucas).reason()).isEqualTo("two-filters");
+            assertThat(server.get(path + "&store=martins-1&chain=atakadao", lucas)
+                            .reason())
+                    .isEqualTo("two-filters");
         });
     }
 

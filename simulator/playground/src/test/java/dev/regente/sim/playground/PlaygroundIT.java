@@ -226,7 +226,8 @@ class PlaygroundIT extends PlaygroundFixture {
         challenge("two-leaders", "Make two nodes lead at once");
         assertThat(browser.text("#tries")).contains("press Play");
         assertThat(resultOf("change('kill', [{do: 'crash', what: 5}])"))
-                .startsWith("Not yet: it never happens that two nodes lead at once. At the end node 4 leads. Press Play");
+                .startsWith(
+                        "Not yet: it never happens that two nodes lead at once. At the end node 4 leads. Press Play");
         browser.ask("playground.page.actions.undo()");
         assertThat(resultOf("change('freeze', [{do: 'pause', what: 5, other: 2000}])"))
                 .startsWith("Done in one move")
@@ -270,7 +271,8 @@ class PlaygroundIT extends PlaygroundFixture {
                 """);
         browser.awaitText("#tries", "Stop node 1");
         showAt("6000");
-        assertThat(resultOf("cut([[1, 2], [1, 3]])")).startsWith("Not yet: a node without a majority starts a new term, which ends the run.");
+        assertThat(resultOf("cut([[1, 2], [1, 3]])"))
+                .startsWith("Not yet: a node without a majority starts a new term, which ends the run.");
         browser.picture("broken-rule");
         browser.click("#language");
         browser.awaitText("#tries", "Ainda não: um nó sem maioria inicia um novo mandato, o que encerra a execução.");
