@@ -1,9 +1,9 @@
 /**
  * Leader election among a few servers: start with {@link dev.regente.election.Election}. What is exported here is what
- * embedding code may use; all other packages are inside and change without notice.
+ * embedding code may use; all other packages are inside and change without notice. The module is open, because the test kit's
+ * simulator runs its kernels and reads their state, also from the class path.
  */
-@SuppressWarnings("module") // the simulator is built later
-module dev.regente.election {
+open module dev.regente.election {
     requires org.slf4j;
     // each only for what is named after it: without it, the rest works
     requires static transitive java.sql; // JdbcGuard, JdbcSlots
@@ -20,36 +20,4 @@ module dev.regente.election {
     exports dev.regente.election.observe;
     exports dev.regente.election.schedule;
     exports dev.regente.election.tls;
-
-    // for the simulator, which runs the kernels and reads their state
-    opens dev.regente.election.bully to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.clocks to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.confirmation to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.files to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.kernel to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.lease.kernel to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.protocol to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.random to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.recording to
-            dev.regente.sim,
-            dev.regente.sim.core;
-    opens dev.regente.election.ring to
-            dev.regente.sim,
-            dev.regente.sim.core;
 }

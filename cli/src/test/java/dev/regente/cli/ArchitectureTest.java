@@ -31,7 +31,6 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -304,7 +303,7 @@ class ArchitectureTest {
     /** The compiler's lint "exports" is off here, because it reports an optional annotation as a leak. */
     @Test
     void exportedApiHasNoInternalTypes() throws IOException {
-        Set<String> exported = libraryPackages("exports");
+        Set<String> exported = exportedPackages();
         List<String> leaks = main.stream()
                 .filter(type -> exported.contains(type.getPackageName()) && isPublicApi(type))
                 .flatMap(type -> type.getCodeUnits().stream())
@@ -320,25 +319,24 @@ class ArchitectureTest {
         assertThat(leaks).isEmpty();
     }
 
-    private static Set<String> libraryPackages(String directives) throws IOException {
+    private static Set<String> exportedPackages() throws IOException {
         Path module = Checkout.ROOT.resolve("election-lib/src/main/java/module-info.java");
-        return Pattern.compile("(?:" + directives + ") ([\\w.]+)(;| to)")
+        return Pattern.compile("exports ([\\w.]+);")
                 .matcher(Files.readString(module))
                 .results()
                 .map(found -> found.group(1))
                 .collect(Collectors.toSet());
     }
 
-    /** On the module path, any other use ends in an {@link IllegalAccessError}. */
-    @ParameterizedTest
-    @CsvSource({"addons, exports", "simulator/core, exports|opens", "simulator/tools, exports|opens"})
-    void publishedJarsUseOnlyWhatLibraryGivesThem(String directory, String directives) throws IOException {
-        Set<String> allowed = libraryPackages(directives);
+    /** Add-ons for production are written against the library's API, like any program. */
+    @Test
+    void addOnsUseOnlyExportedPackages() throws IOException {
         noClasses()
-                .that(areBuiltIn(directory))
+                .that(areBuiltIn("addons").and(DescribedPredicate.not(areBuiltIn("addons/test-kit"))))
                 .should()
                 .dependOnClassesThat(areBuiltIn("election-lib")
-                        .and(DescribedPredicate.not(resideInAnyPackage(allowed.toArray(String[]::new)))))
+                        .and(DescribedPredicate.not(
+                                resideInAnyPackage(exportedPackages().toArray(String[]::new)))))
                 .check(main);
     }
 

@@ -1,6 +1,7 @@
 package dev.regente.kit;
 
 import dev.regente.election.ElectionBuilder;
+import dev.regente.election.tcp.LoopbackPorts;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,7 +10,6 @@ import java.util.List;
  * system uses them for no outgoing connection. Tests that run in parallel, also in other processes of the same user, do not
  * get any of the last 200 ports that this process has found. Other programs may take them: start the nodes at once. Thread-safe.
  */
-@SuppressWarnings("deprecation") // the library finds the ports, and exports no other way to them
 public final class FreePorts {
     private FreePorts() {}
 
@@ -19,7 +19,7 @@ public final class FreePorts {
      * @throws IOException if there are not enough free ports
      */
     public static List<Integer> find(int count) throws IOException {
-        return dev.regente.election.FreePorts.find(count);
+        return LoopbackPorts.find(count);
     }
 
     /**
@@ -29,6 +29,6 @@ public final class FreePorts {
      * @throws IOException if there are not enough free ports
      */
     public static String peers(int count) throws IOException {
-        return dev.regente.election.FreePorts.peers(count);
+        return LoopbackPorts.peers(count);
     }
 }

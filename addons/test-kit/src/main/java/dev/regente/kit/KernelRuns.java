@@ -30,7 +30,6 @@ public final class KernelRuns {
 
     /** @param test the name by which Surefire selects the test; empty if it has none */
     KernelRuns(KernelTest wanted, String test) throws IOException {
-        LibraryAccess.require();
         List<ScenarioSetting> settings = new ArrayList<>();
         settings.add(new ScenarioSetting(
                 "cluster.algorithm", "class:" + wanted.kernel().getName()));

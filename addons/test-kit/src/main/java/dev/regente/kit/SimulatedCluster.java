@@ -54,7 +54,6 @@ public final class SimulatedCluster {
 
     /** Creates a cluster of this many voters, with ids from 1. */
     public static SimulatedCluster of(int nodes) {
-        LibraryAccess.require();
         return new SimulatedCluster(nodes);
     }
 

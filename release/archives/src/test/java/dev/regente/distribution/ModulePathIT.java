@@ -137,7 +137,7 @@ class ModulePathIT {
 
     /** Surefire splits the paths like this in a modular project. */
     @Test
-    void testKitOnTheClassPathFindsPortsAndSaysWhatASimulationNeeds() throws Exception {
+    void testKitOnTheClassPathWorksWithTheLibraryAsAModule() throws Exception {
         Files.writeString(
                 directory.resolve("Main.java"),
                 PROGRAM.formatted("System.out.println(dev.regente.kit.FreePorts.peers(1));" + SIMULATION));
@@ -153,6 +153,6 @@ class ModulePathIT {
                         "-cp",
                         path(jars()),
                         "Main.java"))
-                .contains("1=127.0.0.1:", "<useModulePath>false</useModulePath>");
+                .contains("1=127.0.0.1:", "it ran");
     }
 }
