@@ -375,6 +375,17 @@ class ArchitectureTest {
                 .check(main);
     }
 
+    /** Much of the sales server runs on the threads of its election. */
+    @Test
+    void salesServerLogsOnlyThroughTheQueuedLog() {
+        noClasses()
+                .that(resideInAPackage("dev.regente.sales.."))
+                .should()
+                .dependOnClassesThat()
+                .haveNameMatching("org\\.slf4j\\.Logger(Factory)?|java\\.lang\\.System\\$Logger")
+                .check(main);
+    }
+
     /** A client may wait before it repeats a request: nothing else runs on that thread. */
     @Test
     void onlyClientsSleep() {

@@ -2,6 +2,7 @@ package dev.regente.sales.database;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
+import dev.regente.election.observe.QueuedLog;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -13,12 +14,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.postgresql.Driver;
 import org.postgresql.PGConnection;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The connections of one node to the shared database: for reads, for writes, and for health checks. */
 final class SharedConnections {
-    private static final Logger LOG = LoggerFactory.getLogger(SharedConnections.class);
+    private static final QueuedLog LOG = QueuedLog.of(SharedConnections.class);
     private static final int POOL_SIZE = 8;
     private static final int CONNECT_MILLIS = 5_000;
     /** Socket timeout; far longer than any statement of this program takes. */

@@ -1,5 +1,6 @@
 package dev.regente.sales.http;
 
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.log.Threads;
 import java.io.IOException;
@@ -15,15 +16,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import org.eclipse.jetty.util.ssl.SslContextFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The HTTPS certificate of this server. Every two seconds it checks whether the files have changed. It validates a new
  * certificate and then uses it for new connections; if it is invalid, the old one stays in use and the log says why.
  */
 final class Certificate implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Certificate.class);
+    private static final QueuedLog LOG = QueuedLog.of(Certificate.class);
     private static final long CHECK_PERIOD_MILLIS = 2_000;
 
     private final ServerTls.Source source;

@@ -2,6 +2,7 @@ package dev.regente.sales.http;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Role;
@@ -17,8 +18,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@code GET /api/events}: server-sent events. All clients receive events of the cluster and the election; a manager's
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * slowly is disconnected and may reconnect.
  */
 final class EventRoutes implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(EventRoutes.class);
+    private static final QueuedLog LOG = QueuedLog.of(EventRoutes.class);
     private static final int MAX_LISTENERS = 64;
     private static final long TICK_MILLIS = 100;
     /** How long to wait for a new session to reach this follower: several times the usual replication delay. */

@@ -1,5 +1,6 @@
 package dev.regente.sales.http;
 
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.SalesLog;
 import java.io.IOException;
@@ -21,8 +22,6 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Forwards requests to other nodes, for pages, which cannot follow a redirect to another origin. */
 final class Forwarding {
@@ -35,7 +34,7 @@ final class Forwarding {
     /** How often a request may be forwarded if all nodes share the address of a proxy, which may choose any of them. */
     private static final int MAX_HOPS = 9;
 
-    private static final Logger LOG = LoggerFactory.getLogger(Forwarding.class);
+    private static final QueuedLog LOG = QueuedLog.of(Forwarding.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
     private static final long WATCH_MILLIS = 100;

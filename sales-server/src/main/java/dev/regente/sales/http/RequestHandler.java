@@ -1,5 +1,6 @@
 package dev.regente.sales.http;
 
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.log.LogException;
@@ -19,8 +20,6 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.thread.Invocable;
 import org.eclipse.jetty.util.thread.Invocable.InvocationType;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles every request: applies the filter, reads the body, then runs the route. Quick routes run on the thread that
@@ -28,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * details.
  */
 final class RequestHandler extends Handler.Abstract.NonBlocking {
-    private static final Logger LOG = LoggerFactory.getLogger(RequestHandler.class);
+    private static final QueuedLog LOG = QueuedLog.of(RequestHandler.class);
     private static final List<String> METHODS = List.of("GET", "HEAD", "POST", "DELETE", "OPTIONS", "PUT", "PATCH");
 
     /** The most requests of one connection that a thread handles in a row, while other connections wait. */

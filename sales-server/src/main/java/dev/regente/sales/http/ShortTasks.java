@@ -1,19 +1,18 @@
 package dev.regente.sales.http;
 
+import dev.regente.election.observe.QueuedLog;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs non-blocking tasks on a thread pool, and wakes one thread for every eight tasks. Sales are acknowledged in
  * groups, and waking a thread for each response would cost as much as the response. Thread-safe.
  */
 final class ShortTasks implements Executor {
-    private static final Logger LOG = LoggerFactory.getLogger(ShortTasks.class);
+    private static final QueuedLog LOG = QueuedLog.of(ShortTasks.class);
     private static final int TASKS_PER_THREAD = 8;
 
     private final Executor pool;

@@ -1,5 +1,6 @@
 package dev.regente.sales.log;
 
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.Decision;
@@ -16,8 +17,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies committed entries to the database on a thread of its own. A transaction collects the entries of 50 ms, since
@@ -30,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * that no longer changes.
  */
 final class Applier {
-    private static final Logger LOG = LoggerFactory.getLogger(Applier.class);
+    private static final QueuedLog LOG = QueuedLog.of(Applier.class).onAllThreads();
     private static final int MAX_BATCH = 1024;
     /** How long a transaction collects entries. Stale reads may miss a sale for this long after its answer. */
     private static final long BATCH_NANOS = 50_000_000;

@@ -3,13 +3,12 @@ package dev.regente.sales.log;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.observe.QueuedLog;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks once a second whether this node reaches the shared database. A node that does not reports that it cannot lead,
@@ -20,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * <p>Runs on a thread of its own. Safety does not depend on it: the fencing token decides who may write.
  */
 final class DatabaseWatch implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(DatabaseWatch.class);
+    private static final QueuedLog LOG = QueuedLog.of(DatabaseWatch.class).onAllThreads();
     private static final long CHECK_MILLIS = 1_000;
     /** Failed checks in a row before this node reports that it cannot lead: one is tolerated. */
     private static final int FAILURES_BEFORE_REPORT = 2;

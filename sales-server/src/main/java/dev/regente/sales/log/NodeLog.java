@@ -13,6 +13,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.CommandCodec;
 import java.net.URI;
 import java.security.SecureRandom;
@@ -24,8 +25,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The log of one node, and what nodes report to each other besides its entries: their HTTP addresses, the ends of their
@@ -33,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * {@link #close}.
  */
 public abstract class NodeLog implements SalesLog, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeLog.class);
+    private static final QueuedLog LOG = QueuedLog.of(NodeLog.class).onAllThreads();
     private static final Leadership NO_LEADER = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
     final NodeId self;

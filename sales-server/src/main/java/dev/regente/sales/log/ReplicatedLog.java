@@ -10,6 +10,7 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
@@ -31,8 +32,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The log that the nodes replicate, and this node's database, to which it is applied. The replica kernel runs beside
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * ever acknowledged. It stops when the replica reports the end of the lead.
  */
 public class ReplicatedLog extends NodeLog {
-    private static final Logger LOG = LoggerFactory.getLogger(ReplicatedLog.class);
+    private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
     private static final long CHECK_MILLIS = 250;
     private static final long ADMISSION_RETRY_MILLIS = 20;
     private static final Duration ELIGIBILITY_INTERVAL = Duration.ofMillis(250);

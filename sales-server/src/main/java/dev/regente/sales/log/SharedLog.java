@@ -6,6 +6,7 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.domain.Decision;
 import java.util.ArrayList;
@@ -17,15 +18,13 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A log in a shared database instead of a replicated one. One thread writes the commands; those that wait together go
  * into one transaction under the fencing token. A command is acknowledged when its transaction has committed.
  */
 public final class SharedLog extends NodeLog {
-    private static final Logger LOG = LoggerFactory.getLogger(SharedLog.class);
+    private static final QueuedLog LOG = QueuedLog.of(SharedLog.class).onAllThreads();
     private static final int MAX_WAITING = 10_000;
     private static final int MAX_PER_TRANSACTION = 256;
     private static final long POLL_MILLIS = 200;

@@ -1,14 +1,13 @@
 package dev.regente.sales.log;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.observe.QueuedLog;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The nodes that receive a snapshot of this node's state, and how far the log may be truncated meanwhile. A snapshot is
@@ -20,7 +19,7 @@ final class SnapshotReceivers {
     /** After this silence a receiver is dropped. Writing some gigabytes to a slow disk, in silence, takes less. */
     static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotReceivers.class);
+    private static final QueuedLog LOG = QueuedLog.of(SnapshotReceivers.class).onAllThreads();
 
     private static final class Receiver {
         private long needsAfter;

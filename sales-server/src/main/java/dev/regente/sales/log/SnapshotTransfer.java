@@ -2,6 +2,7 @@ package dev.regente.sales.log;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.database.StateCopy;
@@ -21,8 +22,6 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Transfers snapshots of the state between nodes: sends them to nodes that lack entries which the log no longer has,
@@ -31,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * deleted after use.
  */
 final class SnapshotTransfer implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SnapshotTransfer.class);
+    private static final QueuedLog LOG = QueuedLog.of(SnapshotTransfer.class).onAllThreads();
     private static final int PART_BYTES = 256 * 1024;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The most waiting tasks. Further ones are dropped, because the requests for them are repeated. */

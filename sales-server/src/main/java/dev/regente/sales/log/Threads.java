@@ -1,15 +1,14 @@
 package dev.regente.sales.log;
 
+import dev.regente.election.observe.QueuedLog;
 import java.util.concurrent.ThreadFactory;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the threads of the server. They are daemons, which do not keep the program alive, and none ends unnoticed: a
  * failure reaches the handler for uncaught exceptions, with which {@code regente server} ends its process.
  */
 public final class Threads {
-    private static final Logger LOG = LoggerFactory.getLogger(Threads.class);
+    private static final QueuedLog LOG = QueuedLog.of(Threads.class).onAllThreads();
 
     private Threads() {}
 

@@ -1,6 +1,7 @@
 package dev.regente.sales.server;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.database.SalesData;
 import dev.regente.sales.domain.Command;
@@ -21,15 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The background thread of a node. It submits an operator's request for a first manager, and fills an empty system with
  * sample data. It repeats each task until the node's own state shows the result.
  */
 final class Housekeeping implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(Housekeeping.class);
+    private static final QueuedLog LOG = QueuedLog.of(Housekeeping.class).onAllThreads();
     private static final long PERIOD_SECONDS = 1;
 
     private final SalesData database;

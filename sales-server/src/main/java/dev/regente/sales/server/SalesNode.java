@@ -5,6 +5,7 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionStartException;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.observe.TraceLog;
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.database.DatabaseException;
@@ -38,12 +39,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /** A running sales server: the database, the log, the election and HTTP. It is started and closed once. */
 public final class SalesNode implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(SalesNode.class);
+    private static final QueuedLog LOG = QueuedLog.of(SalesNode.class);
     private static final long HAND_OFF_SECONDS = 3;
     private static final long TRACE_BYTES = 20_000_000;
     private static final int TRACES_KEPT = 2;
@@ -72,6 +72,17 @@ public final class SalesNode implements AutoCloseable {
     /** The last reason why this node has no vote, as logged. */
     private String lastMute = "";
 
+    /** Queued on all threads: the caller holds a monitor that the event loop needs too. */
+    private static void logForOperator(Level level, String line) {
+        QueuedLog log = LOG.onAllThreads();
+        switch (level) {
+            case ERROR -> log.error("{}", line);
+            case WARN -> log.warn("{}", line);
+            case INFO -> log.info("{}", line);
+            case DEBUG, TRACE -> log.debug("{}", line);
+        }
+    }
+
     /** @param rehearsal called when the node starts or stops serving, if it takes part in a warm-up election; such a node logs nothing */
     private SalesNode(NodeSettings settings, ElectionConfig config, Optional<Runnable> rehearsal) {
         this.settings = settings;
@@ -80,7 +91,7 @@ public final class SalesNode implements AutoCloseable {
                 config.self(),
                 (level, line) -> {
                     if (rehearsal.isEmpty()) {
-                        LOG.atLevel(level).log(line);
+                        logForOperator(level, line);
                     }
                 },
                 this::onServingChanged);

@@ -3,6 +3,7 @@ package dev.regente.sales.server;
 import dev.regente.election.ElectionControl;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
@@ -33,8 +34,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warms up the JVM before a node reports that it is ready. Three temporary nodes, with free ports and a temporary
@@ -42,7 +41,7 @@ import org.slf4j.LoggerFactory;
  * node. Afterwards the classes are loaded and compiled, so that the first sale after a fail-over is fast.
  */
 final class ServerRehearsal implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(ServerRehearsal.class);
+    private static final QueuedLog LOG = QueuedLog.of(ServerRehearsal.class);
     private static final int NODES = 3;
     private static final int SALES_BETWEEN_HAND_OFFS = 4;
     private static final int HAND_OFFS = 6;
