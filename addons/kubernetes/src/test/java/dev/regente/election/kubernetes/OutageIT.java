@@ -32,7 +32,7 @@ class OutageIT {
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        server = HttpServer.create(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), 0);
+        server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext("/", exchange -> {
             requests.incrementAndGet();
             exchange.getResponseHeaders().add("Retry-After", "10");
