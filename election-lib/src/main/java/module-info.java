@@ -3,6 +3,7 @@
  * embedding code may use; all other packages are inside and change without notice. The module is open, because the test kit's
  * simulator runs its kernels and reads their state, also from the class path.
  */
+@SuppressWarnings("NotJavadoc") // Error Prone does not expect the word "open" after it
 open module dev.regente.election {
     requires org.slf4j;
     // each only for what is named after it: without it, the rest works
