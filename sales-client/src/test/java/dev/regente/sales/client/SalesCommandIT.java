@@ -277,6 +277,9 @@ class SalesCommandIT {
                 .containsExactly(
                         "line 3: 'x' is no amount like 199.90",
                         "line 4: there is no store s9",
+                        "The servers have no store of these names in the column store. If a store has another name there,"
+                                + " give --store-name \"NAME=ID\"; regente sales stores lists the ids.",
+                        "  s9: 1 line, R$ 3.00",
                         "surely not done: nothing was recorded: lines that cannot be sales: 2; mend the file, or leave"
                                 + " them out with --skip-bad");
         assertThat(node.asked("/api/batches")).isEmpty();

@@ -25,7 +25,7 @@ final class AmountSurvey {
     private static final int MAX_TEXTS = 10;
 
     private static final Pattern MONEY = Pattern.compile(
-            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|price|betrag|net|liquido|ventas|receita|revenue)\\b");
+            "\\b(valor|vlr?|(sub)?total|amount|value|importe|monto|brut\\w+|gross|sales|vendas|preco|precio|price|betrag|net|liquido|ventas|receita|revenue)\\b");
 
     private static final Pattern GROSS_OR_NET = Pattern.compile("\\b(gross|net|brut[oa]|liquido|neto)\\b");
     private static final Pattern NO_MONEY = Pattern.compile("\\b(id|number|numero|codigo|code|quantidade|count)\\b");

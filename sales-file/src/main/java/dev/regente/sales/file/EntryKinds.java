@@ -88,7 +88,7 @@ final class EntryKinds {
     /** What the status of a sale says. */
     private record Status(boolean takenBack, boolean partly, boolean pending) {
         private static final Pattern TAKEN_BACK = Pattern.compile(
-                "(?<!nao |sem |not |no |nicht )\\b(cancel|estorn|devolvid|reembols|anulad|refund|void|chargeback|storn"
+                "(?<!nao |sem |not |no |nicht )\\b(cancel|estorn|devolvid|reembols|anulad|annul|refund|void|chargeback|storn"
                         + "|erstatte|recusad|negad|denegad|inutilizad|declined|failed|abgelehnt|falh|rejeitad|rejected|expirad"
                         + "|expired|disput|contestad|abandon|unpaid|nao (pag|aprovad|autorizad|capturad)"
                         + "|not (paid|approved|captured))");

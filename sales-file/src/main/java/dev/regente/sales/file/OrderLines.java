@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Joins the lines of an order whose total is written once, or again beside each item. Such an order is one sale, at its first line. Any of
@@ -46,6 +47,7 @@ final class OrderLines {
         private long refunds;
         private long lastRefund;
         private boolean refundsDiffer;
+        private boolean isPerItem;
         private boolean hasVoided;
         private boolean hasStanding;
         private boolean needsRefund;
@@ -54,7 +56,7 @@ final class OrderLines {
 
         /** @param perLine whether the file gives refunds for single items, and not again for the whole order on each line */
         long left(boolean perLine) {
-            long refund = refundsDiffer || (perLine && refunds <= total) ? refunds : lastRefund;
+            long refund = perLine && (refunds <= total || refundsDiffer) ? refunds : lastRefund;
             if (isSkipped || (hasVoided && !hasStanding)) {
                 return isSkipped ? SKIPPED : VOIDED;
             }
@@ -122,14 +124,12 @@ final class OrderLines {
 
     private Table.Line completed(Table.Line line) {
         List<String> cells = new ArrayList<>(line.cells());
-        for (Field field :
-                hasItemAmounts ? List.of(Field.STORE, Field.DATE) : List.of(Field.STORE, Field.DATE, Field.AMOUNT)) {
-            for (int index : columns.indexes(field)) {
-                if (index < cells.size() && columns.text(field, line.cells()).isEmpty()) {
-                    cells.set(index, Columns.cell(head.cells(), index));
-                }
-            }
-        }
+        List<Integer> shared = new ArrayList<>(columns.tills());
+        Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
+                .filter(field -> columns.text(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
+                .forEach(field -> shared.addAll(columns.indexes(field)));
+        shared.removeIf(index -> index >= cells.size() || !cells.get(index).isEmpty());
+        shared.forEach(index -> cells.set(index, Columns.cell(head.cells(), index)));
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
@@ -202,6 +202,7 @@ final class OrderLines {
         order.hasSeveral |= !isFirst;
         order.refunds += refund;
         order.refundsDiffer |= refund != order.lastRefund;
+        order.isPerItem |= order.refundsDiffer || (refund > 0 && isPriceOfItem(line, refund));
         order.lastRefund = refund;
         order.hasVoided |= reason.equals(EntryKinds.VOIDED);
         order.hasStanding |= !reason.equals(EntryKinds.VOIDED) && mark(line) % 2 == 1;
@@ -210,10 +211,17 @@ final class OrderLines {
         order.isUnclear |= fault != null && !ABOUT_REFUNDS.contains(reason);
     }
 
+    private boolean isPriceOfItem(Table.Line line, long refund) {
+        return columns.unknown().stream()
+                .filter(columns::isPrice)
+                .flatMap(index -> Money.parse(Columns.cell(line.cells(), index), format.decimals()).stream())
+                .anyMatch(price -> Survey.cents(price) == refund);
+    }
+
     /** Returns what is left of each order whose first line does not tell, by the number of that line. */
     Map<Integer, Long> left() {
         orders.values().removeIf(order -> !order.hasSeveral);
-        boolean perLine = orders.values().stream().anyMatch(order -> order.refundsDiffer);
+        boolean perLine = orders.values().stream().anyMatch(order -> order.isPerItem);
         Map<Integer, Long> left = new HashMap<>();
         orders.forEach((first, order) -> left.put(first, order.left(perLine)));
         return left;

@@ -222,10 +222,14 @@ final class SaleParser {
         return id;
     }
 
-    /** Returns the store and the day of the line, within which a till counts the numbers of its orders. */
+    /** Returns the store, the till and the day of the line, within which the numbers of orders count. */
     String place(FileFormat format, LocalDate dateAbove) {
         String day = text(Field.DATE);
+        List<String> till = columns.tills().stream()
+                .map(index -> Columns.cell(line.cells(), index))
+                .toList();
         return text(Field.STORE)
+                + till
                 + '\n'
                 + (day.isEmpty()
                         ? String.valueOf(dateAbove)

@@ -42,6 +42,7 @@ public final class Columns {
     private final List<String> labels;
     private final List<String> names;
     private final List<Integer> unknown;
+    private final List<Integer> tills;
     private final boolean instalmentAmounts;
     private final boolean amountsInCents;
     private final boolean mayHaveOrderTotals;
@@ -84,6 +85,9 @@ public final class Columns {
                 .filter(i ->
                         !answered.containsKey(i) && indexes.values().stream().noneMatch(found -> found.contains(i)))
                 .boxed()
+                .toList();
+        tills = unknown.stream()
+                .filter(i -> names.get(i).matches(Headings.TILL))
                 .toList();
         instalmentAmounts = unknown.stream()
                 .anyMatch(i -> names.get(i).matches("(valor|amount|preco).*\\b(parcela|instal+ment)\\b.*"));
@@ -244,6 +248,11 @@ public final class Columns {
     /** Whether nothing in the headings speaks against that. */
     public boolean mayHaveOrderTotals() {
         return mayHaveOrderTotals;
+    }
+
+    /** Returns the columns that name the till, each of which may count its own orders. */
+    public List<Integer> tills() {
+        return tills;
     }
 
     /** Whether the amounts are totals, of an item or of an order. */

@@ -54,7 +54,7 @@ public enum Field {
     STATUS("", """
             status, situacao, status do pedido, situacao do pedido, estado do pedido, status da venda,
             situacao da venda, status da transacao, status do pagamento, estado do pagamento, order status,
-            payment status, financial status, transaction status""", ".*\\b(status|situacao)\\b.*|estado"),
+            payment status, financial status, transaction status""", ".*\\b(status|situacao)\\b.*|estado|statut|stato"),
     /** Whether the sale was paid: yes or no. */
     PAID("", "", "(is |foi )?(paid|captured|approved|pag[oa]|quitad[oa]|capturad[oa]|aprovad[oa])|bezahlt"),
     /** The kind of entry, such as sale or return, in tables that write both amounts without a sign. */
@@ -75,8 +75,8 @@ public enum Field {
     /** The part of the amount that was paid back. */
     REFUNDED("", "", """
             (?!(venda|venta|sale) )(?!.*\\b(converted|data|date|fecha|at|em|id|n|numero|number|reason|motivo|by|por|ate|until|fees?|taxas?|tax|status|situacao
-            |quantidade|quantity|qtde?|items?|itens|prazo|policy|politica)\\b)
-            .*\\b(refund|reembols|devolv|devoluc|devuelt|estorn|chargeback|valor cancelad|amount cancel|returns).*"""),
+            |quantidade|quantity|qtde?|prazo|policy|politica)\\b)(?=.*\\b(amount|valor|value)\\b|(?!.*\\b(items?|itens)\\b))
+            .*\\b(refund|reembols|rembours|rimbors|devolv|devoluc|devuelt|estorn|chargeback|valor cancelad|amount cancel|returns).*"""),
     CURRENCY("currency, moeda", "currency code, codigo da moeda, wahrung"),
     /** The number of an order, which may have several lines. */
     ORDER("", """

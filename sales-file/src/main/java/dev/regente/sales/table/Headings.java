@@ -25,6 +25,7 @@ public final class Headings {
     private static final Pattern REAIS = Pattern.compile("\\(?\\b(r\\$|brl|reais)(?!\\w)\\)?");
     private static final Pattern PUNCTUATION = Pattern.compile("[^\\p{L}\\p{N}]+");
 
+    static final String TILL = "(\\w+ d[aeo] )?(caixa|caja|till|register|pdv|tpv|pos|terminal|kasse)( id| number)?";
     static final Set<String> PRICES = Set.of("preco", "price", "preis");
 
     /** Headings of sums that may or may not be part of the amount. */

@@ -153,7 +153,8 @@ public final class TableFile {
                 String plain = TextNormalizer.normalize(TextNormalizer.beginning(line.text()));
                 if (header == null) {
                     header = isHeader(line.cells()) ? line : null;
-                    isSummary = TOTALS.matcher(plain).find() || (header != null && isSummary);
+                    isSummary =
+                            TOTALS.matcher(plain).find() || isSummary || (header == null && plain.startsWith("total"));
                 } else if (isDetailHeader(line.cells(), header.cells())) {
                     summaryLine = header.number();
                     header = line;
@@ -161,7 +162,7 @@ public final class TableFile {
                 } else if (NO_SALES.matcher(plain).matches()) {
                     break;
                 }
-                if (header == line && !isSummary && Headings.hasHeading(Field.DATE, line.cells())) {
+                if (line.equals(header) && !isSummary && Headings.hasHeading(Field.DATE, line.cells())) {
                     break; // a table with dates passes for totals only if its title says so
                 }
                 closest = line.fault() == null && (closest == null || words(line.cells()) > words(closest))

@@ -72,7 +72,7 @@ addWords({
   'import.doubt.currency': ['The column {0} names a currency that is not the shop’s. Amounts are not converted.', 'A coluna {0} traz uma moeda que não é a da loja. Os valores não são convertidos.'],
   'import.doubt.stated-currency': ['The file names a currency that is not the shop’s. Amounts are not converted.', 'O arquivo indica uma moeda que não é a da loja. Os valores não são convertidos.'],
   'import.doubt.store': ['No store has these names of the column {0}. If one is another name of your store, choose the store of lines without one, then confirm it here.', 'Nenhuma loja tem estes nomes da coluna {0}. Se for outro nome da sua loja, escolha a loja das linhas sem loja e confirme aqui.'],
-  'import.doubt.total': ['Each button gives the expected total. A column without a button is not counted, and its sum is the difference.', 'Cada botão dá o total esperado. Uma coluna sem botão não entra na conta, e a soma dela é a diferença.'],
+  'import.doubt.total': ['What could explain the difference? A button gives the expected total; a column without one sums up to the difference.', 'O que pode explicar a diferença? Um botão dá o total esperado; uma coluna sem botão soma exatamente a diferença.'],
   'import.answer.column': ['This one', 'Esta'],
   'import.answer.ignore': ['Ignore the column', 'Ignorar a coluna'],
   'import.answer.sale': ['Sales', 'Vendas'],
@@ -118,7 +118,7 @@ addWords({
   'import.note.order': ['From line {0} on, some lines are further items of an order: its total counts once.', 'A partir da linha {0}, há linhas que são mais itens de um pedido: o total dele conta uma vez só.'],
   'import.note.left-out': ['Line {0} is not a sale and is left out: {1}', 'A linha {0} não é uma venda e fica de fora: {1}'],
   'import.note.damaged': ['Line {0}: a spreadsheet has cut the last digits of a code.', 'Linha {0}: a planilha cortou os últimos dígitos de um código.'],
-  'import.note.unused': ['The column {0} is not counted; its sum is {1}.', 'A coluna {0} não entra na conta; a soma dela é {1}.'],
+  'import.note.unused': ['The column {0} is not counted; in the lines that count, its sum is {1}.', 'A coluna {0} não entra na conta; nas linhas que contam, a soma dela é {1}.'],
   'import.note.free': ['Line {0} and any others with an amount of zero are left out: a sale cannot be zero.', 'A linha {0} e outras de valor zero ficam de fora: uma venda não pode ser zero.'],
   'import.note.summary': ['Line {0} begins a block of totals, which is left out; the table of sales begins in line {1}.', 'Na linha {0} começa um bloco de totais, que fica de fora; a tabela de vendas começa na linha {1}.'],
 
