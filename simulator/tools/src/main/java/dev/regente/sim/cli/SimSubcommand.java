@@ -70,7 +70,9 @@ abstract class SimSubcommand implements Callable<Integer> {
         EarlyExitHook watch = new EarlyExitHook(err());
         try (NamedPrograms programs = NamedPrograms.open(kernels)) {
             try {
-                return HandlerWatch.call(this::run);
+                int status = HandlerWatch.call(this::run);
+                warn(programs.unused());
+                return status;
             } finally {
                 warn(programs.warnings());
             }

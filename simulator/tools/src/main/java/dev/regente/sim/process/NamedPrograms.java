@@ -12,7 +12,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +32,7 @@ public final class NamedPrograms implements AutoCloseable {
     private static final long MAX_DIGESTED = 64 << 20;
 
     private final Map<String, KernelProgram> programs = new TreeMap<>();
+    private final Set<String> used = ConcurrentHashMap.newKeySet();
     private final List<String> options;
     private final Thread atExit = new Thread(this::stop);
 
@@ -139,6 +142,7 @@ public final class NamedPrograms implements AutoCloseable {
             throw new ScenarioException("the scenario needs the program of process:" + plain + " (cluster.algorithm):"
                     + " add --kernel " + plain + ".py, or --kernel \"" + plain + "=COMMAND\"");
         }
+        all.used.add(name);
         try {
             program.start();
         } catch (KernelFailure e) {
@@ -164,6 +168,15 @@ public final class NamedPrograms implements AutoCloseable {
     public List<String> warnings() {
         return programs.values().stream()
                 .flatMap(each -> each.warnings().stream())
+                .toList();
+    }
+
+    /** Returns a warning for each program that nothing has asked for: the verdict is not about it. */
+    public List<String> unused() {
+        return programs.keySet().stream()
+                .filter(name -> !used.contains(name))
+                .map(name -> "the program " + name
+                        + " of --kernel did not run; a scenario uses it with --set algorithm=process:" + name)
                 .toList();
     }
 

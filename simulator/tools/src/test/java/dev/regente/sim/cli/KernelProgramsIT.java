@@ -106,6 +106,14 @@ class KernelProgramsIT extends CommandTest {
     }
 
     @Test
+    void programThatTheScenarioDoesNotUseIsNamed() throws IOException {
+        assertStatus(0, "run", write("other.yaml", "until: 1s"), "-k", GOSSIP);
+        assertThat(err.toString()).contains("the program gossip of --kernel did not run");
+        assertStatus(0, "run", gossip(""), "-k", GOSSIP);
+        assertThat(err.toString()).doesNotContain("did not run");
+    }
+
+    @Test
     void stateIsSavedCompletely() throws IOException {
         assertStatus(0, "twin", gossip(""), "-k", GOSSIP);
         assertThat(out.toString()).contains("handler twin: nothing differs", "hostile JVM");
