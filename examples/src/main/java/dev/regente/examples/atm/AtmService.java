@@ -101,7 +101,7 @@ final class AtmService implements Service {
             account = null;
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
             boolean right = passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
-            cluster.log().write("LOGIN", number, cluster.log().text(right ? "log.login" : "log.login-failed"));
+            cluster.log().write("LOGIN", number, cluster.log().text(right ? "log.logged-in" : "log.failure"));
             Refusal.unless(right, "401", "login.wrong");
             account = number;
             return Line.ok("Logado", known.get().name());

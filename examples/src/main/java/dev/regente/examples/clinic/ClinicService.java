@@ -233,7 +233,7 @@ final class ClinicService implements Service {
             } else {
                 Optional<String> hash = staff ? staffHash : read(agenda -> agenda.data.passwordHash(name));
                 boolean right = passwords.matches(name, request.raw(2), hash);
-                log("LOGIN", name, right ? "ok" : cluster.log().text("log.login-failed"));
+                log("LOGIN", name, right ? "ok" : cluster.log().text("log.failed"));
                 Refusal.unless(right, "401", "login.wrong");
                 proof = staff ? Proof.STAFF : Proof.NONE.withPassword(name, hash.get());
             }

@@ -142,7 +142,9 @@ final class MailService implements Service {
             user = null;
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
             boolean right = passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
-            cluster.log().writeMessage(right ? "log.login" : "log.login-failed", username);
+            cluster.log()
+                    .write("LOGIN " + username + " "
+                            + (right ? "ok" : cluster.log().text("log.failed")));
             if (right) {
                 user = known.orElseThrow();
                 return Line.ok("Seja Bem Vindo", user.name());

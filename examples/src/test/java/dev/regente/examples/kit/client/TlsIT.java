@@ -95,8 +95,9 @@ class TlsIT {
         Optional<SSLSocketFactory> encryption = Optional.of(certificate)
                 .filter(name -> !name.isEmpty())
                 .map(name -> Tls.serverSockets(dir.resolve(name + ".p12"), PASSWORD));
-        return new LineServer(at, encryption, limits, new OperationLog("n1", silent, dir.resolve("log")))
-                .start(Echo::new, Session::answer);
+        OperationLog log = new OperationLog("n1", silent, dir.resolve("log"));
+        log.close(); // or a connection that ends late writes into the directory while it is deleted
+        return new LineServer(at, encryption, limits, log).start(Echo::new, Session::answer);
     }
 
     private LineConnection connect(String certificate) throws IOException {
