@@ -381,7 +381,7 @@ public final class SalesFile {
         }
         survey.amounts().unused().stream()
                 .limit(MAX_UNUSED)
-                .forEach(column -> visitor.note("unused", column.text(), column.sum()));
+                .forEach(column -> visitor.note("not-counted", column.text(), column.sum()));
     }
 
     /**

@@ -134,7 +134,7 @@ class ExportsTest {
 
         assertThat(upload.result()).isEqualTo("2 sales, 80.00");
         assertThat(upload.summary().notes())
-                .filteredOn(note -> note.word().equals("unused"))
+                .filteredOn(note -> note.word().equals("not-counted"))
                 .map(note -> note.arguments().toString())
                 .containsExactlyInAnyOrder("[Subtotal, 70.00]", "[Shipping, 10.00]", "[Adjusted Order Total, 15.00]");
     }

@@ -118,7 +118,7 @@ addWords({
   'import.note.order': ['From line {0} on, some lines are further items of an order: its total counts once.', 'A partir da linha {0}, há linhas que são mais itens de um pedido: o total dele conta uma vez só.'],
   'import.note.left-out': ['Line {0} is not a sale and is left out: {1}', 'A linha {0} não é uma venda e fica de fora: {1}'],
   'import.note.damaged': ['Line {0}: a spreadsheet has cut the last digits of a code.', 'Linha {0}: a planilha cortou os últimos dígitos de um código.'],
-  'import.note.unused': ['The column {0} is not counted; in the lines that count, its sum is {1}.', 'A coluna {0} não entra na conta; nas linhas que contam, a soma dela é {1}.'],
+  'import.note.not-counted': ['The column {0} is not counted; in the lines that count, its sum is {1}.', 'A coluna {0} não entra na conta; nas linhas que contam, a soma dela é {1}.'],
   'import.note.free': ['Line {0} and any others with an amount of zero are left out: a sale cannot be zero.', 'A linha {0} e outras de valor zero ficam de fora: uma venda não pode ser zero.'],
   'import.note.summary': ['Line {0} begins a block of totals, which is left out; the table of sales begins in line {1}.', 'Na linha {0} começa um bloco de totais, que fica de fora; a tabela de vendas começa na linha {1}.'],
 

@@ -31,6 +31,9 @@ import javax.net.ssl.SSLSocketFactory;
  * maximum number of connections is reached, the server closes the connection that has been idle longest without a login.
  */
 public final class LineServer implements AutoCloseable {
+    /** The beginning of the line in a Portuguese log that says that the server accepts clients. */
+    public static final String READY = new Messages("pt", LineServer.class).text("log.ready", "");
+
     private static final int BACKLOG = 512;
     private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
     private static final long DRAIN_SECONDS = 2;
