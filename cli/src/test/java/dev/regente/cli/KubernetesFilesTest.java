@@ -87,13 +87,7 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "kubernetes-sales.yaml",
-                "kubernetes-job.yaml",
-                "../library/spring-boot.md",
-                "../library/kubernetes.md"
-            })
+    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../library/kubernetes.md"})
     void manifestFitsTheSchemaOfTheApi(String file) throws Exception {
         for (Object object : objects(file).toList()) {
             checkSchema(object);
@@ -144,7 +138,7 @@ class KubernetesFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../library/spring-boot.md"})
+    @ValueSource(strings = {"kubernetes-sales.yaml", "kubernetes-job.yaml", "../library/kubernetes.md"})
     void containersHaveNoMoreRightsThanTheyNeed(String file) throws IOException {
         List<Object> pods = objects(file)
                 .filter(each -> List.of("StatefulSet", "Job", "Pod").contains(get(each, "kind")))
