@@ -1,6 +1,6 @@
 package dev.regente.election.fencing;
 
-import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.jdbc.Table;
 import dev.regente.election.jdbc.TablePlace;
@@ -120,7 +120,7 @@ public final class JdbcGuard {
      */
     public void prepare(DataSource database) throws SQLException {
         TokenRow row = new TokenRow(Tables.find(database, place, table, JdbcGuard::definition), resource);
-        Borrowed.call(database, row::addIfMissing);
+        BorrowedConnection.call(database, row::addIfMissing);
     }
 
     /**

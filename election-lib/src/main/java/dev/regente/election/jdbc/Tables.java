@@ -80,7 +80,8 @@ public final class Tables {
         if (known != null) {
             return known;
         }
-        Table first = Borrowed.call(database, connection -> tables.lookUp(connection, place, name, definition));
+        Table first =
+                BorrowedConnection.call(database, connection -> tables.lookUp(connection, place, name, definition));
         Table faster = tables.found.putIfAbsent(name, first);
         if (faster == null) {
             LOG.info("uses the table {}", first.name());

@@ -41,12 +41,12 @@ public final class Transaction {
      */
     public static <T extends @Nullable Object, X extends Exception> T call(
             DataSource database, Claim claim, Work<T, X> work) throws SQLException, X {
-        try (Borrowed borrowed = Borrowed.outsideTransaction(database)) {
+        try (BorrowedConnection borrowed = BorrowedConnection.outsideTransaction(database)) {
             try {
                 Connection connection = borrowed.connection();
                 borrowed.begin();
                 claim.make(connection);
-                Borrowed.Work<Boolean> isSame = mark(connection, claim);
+                BorrowedConnection.Work<Boolean> isSame = mark(connection, claim);
                 T result = work.run(connection);
                 check(connection, isSame);
                 borrowed.commit();
@@ -59,7 +59,7 @@ public final class Transaction {
     }
 
     /** Returns a test of whether the connection is still in its present transaction. */
-    private static Borrowed.Work<Boolean> mark(Connection connection, Claim claim) throws SQLException {
+    private static BorrowedConnection.Work<Boolean> mark(Connection connection, Claim claim) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         switch (dialect) {
             case POSTGRESQL, H2 -> {
@@ -84,7 +84,7 @@ public final class Transaction {
         }
     }
 
-    private static void check(Connection connection, Borrowed.Work<Boolean> isSame) throws SQLException {
+    private static void check(Connection connection, BorrowedConnection.Work<Boolean> isSame) throws SQLException {
         SQLException cause = null;
         try {
             if (!connection.getAutoCommit() && isSame.run(connection)) {

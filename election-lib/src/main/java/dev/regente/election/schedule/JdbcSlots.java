@@ -2,7 +2,7 @@ package dev.regente.election.schedule;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Table;
 import dev.regente.election.jdbc.TablePlace;
 import dev.regente.election.jdbc.Tables;
@@ -95,7 +95,7 @@ public final class JdbcSlots implements SlotStore {
     @Override
     public Optional<Slot> read(String job) throws SQLException {
         Table found = table();
-        return Borrowed.call(database, connection -> read(connection, found, job));
+        return BorrowedConnection.call(database, connection -> read(connection, found, job));
     }
 
     private Optional<Slot> read(Connection connection, Table found, String job) throws SQLException {
@@ -112,7 +112,7 @@ public final class JdbcSlots implements SlotStore {
     @Override
     public boolean replace(String job, @Nullable Slot expected, Slot slot) throws SQLException {
         Table found = table();
-        return Borrowed.call(
+        return BorrowedConnection.call(
                 database,
                 connection -> expected == null
                         ? insert(connection, found, job, slot)

@@ -4,7 +4,7 @@ import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
-import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.io.IOException;
@@ -278,7 +278,7 @@ public final class ScheduledJob {
     private void noteTrouble(Throwable failure) {
         try {
             noteTrouble("its slots cannot be read or written now: " + failure);
-            if (Borrowed.isCallersTransaction(failure)) {
+            if (BorrowedConnection.isCallersTransaction(failure)) {
                 tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
             }
         } catch (OutOfMemoryError e) {

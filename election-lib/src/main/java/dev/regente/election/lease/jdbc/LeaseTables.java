@@ -1,6 +1,6 @@
 package dev.regente.election.lease.jdbc;
 
-import dev.regente.election.jdbc.Borrowed;
+import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Sql;
 import dev.regente.election.jdbc.Table;
 import dev.regente.election.jdbc.TablePlace;
@@ -52,8 +52,8 @@ public final class LeaseTables implements LeaseStore.Session {
             elections = Tables.find(database, place, ELECTIONS, (name, dialect) -> electionsDefinition(name));
             candidates = Tables.find(database, place, CANDIDATES, (name, dialect) -> candidatesDefinition(name));
             String select = "SELECT cluster_name FROM %s WHERE cluster_name = ?";
-            for (String found :
-                    Borrowed.call(database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
+            for (String found : BorrowedConnection.call(
+                    database, it -> candidates.query(it, select, row -> row.getString(1), cluster))) {
                 checkName("cluster", cluster, found);
             }
         } catch (SQLException e) {
@@ -100,9 +100,9 @@ public final class LeaseTables implements LeaseStore.Session {
         }
     }
 
-    private <T extends @Nullable Object> T call(Borrowed.Work<T> work) throws IOException {
+    private <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws IOException {
         try {
-            return shared == null ? Borrowed.callOnOwnThread(database, work) : work.run(shared);
+            return shared == null ? BorrowedConnection.callOnOwnThread(database, work) : work.run(shared);
         } catch (SQLException e) {
             throw new IOException(e.getMessage(), e);
         }

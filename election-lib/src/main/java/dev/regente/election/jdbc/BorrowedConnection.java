@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * A connection of the application's {@code DataSource}. It goes back with the settings that it came with, or is discarded. Used by one
  * thread.
  */
-public final class Borrowed implements AutoCloseable {
-    private static final Log LOG = Log.of(Borrowed.class).queued();
+public final class BorrowedConnection implements AutoCloseable {
+    private static final Log LOG = Log.of(BorrowedConnection.class).queued();
     /** Longer than the limit of a statement, so that the server has cancelled it before the socket is given up. */
     private static final int SOCKET_MILLIS = (Sql.LIMIT_SECONDS + 2) * 1_000;
 
@@ -34,7 +34,7 @@ public final class Borrowed implements AutoCloseable {
         T run(Connection connection) throws SQLException;
     }
 
-    private Borrowed(DataSource database) throws SQLException {
+    private BorrowedConnection(DataSource database) throws SQLException {
         connection = database.getConnection();
     }
 
@@ -44,7 +44,7 @@ public final class Borrowed implements AutoCloseable {
      * @throws SQLException also if the connection belongs to a transaction of the caller
      */
     public static <T extends @Nullable Object> T call(DataSource database, Work<T> work) throws SQLException {
-        try (Borrowed borrowed = outsideTransaction(database)) {
+        try (BorrowedConnection borrowed = outsideTransaction(database)) {
             return borrowed.run(work);
         }
     }
@@ -52,7 +52,7 @@ public final class Borrowed implements AutoCloseable {
     /** Does the same as {@link #call} on a thread of the library, which has no caller with a transaction. */
     public static <T extends @Nullable Object> T callOnOwnThread(DataSource database, Work<T> work)
             throws SQLException {
-        try (Borrowed borrowed = new Borrowed(database)) {
+        try (BorrowedConnection borrowed = new BorrowedConnection(database)) {
             return borrowed.run(work);
         }
     }
@@ -88,9 +88,9 @@ public final class Borrowed implements AutoCloseable {
      * transaction, which a commit here would end. A pool without auto-commit may also leave one open, by its own test query; but it
      * rolls that one back when the connection returns, so another attempt tells them apart.
      */
-    static Borrowed outsideTransaction(DataSource database) throws SQLException {
+    static BorrowedConnection outsideTransaction(DataSource database) throws SQLException {
         for (int attempt = 0; attempt < MAX_BORROWS; attempt++) {
-            Borrowed borrowed = new Borrowed(database);
+            BorrowedConnection borrowed = new BorrowedConnection(database);
             Connection connection = borrowed.connection;
             boolean isFree = false;
             try {
