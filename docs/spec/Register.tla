@@ -10,7 +10,7 @@
    Deletes: the row may be deleted. That draws a new random number, as a restart does, and counts against MaxRestart.
    Strays: a restarted process may take an answer to its predecessor for its own, as in the simulator's network.
    MaxFloor: the highest term that a node may hear of without a row, from a greeting or from its application.
-   Mut: the rules taken out, with the names of dev.regente.election.lease.kernel.RegisterRule. Clocks do not drift here. *)
+   Mut: the rules taken out, with the names of dev.regente.election.lease.kernel.LeaseRule. Clocks do not drift here. *)
 EXTENDS Naturals, FiniteSets, TLC
 CONSTANTS Nodes, None, MaxVer, D, MaxRestart, MaxFloor, Leased, Deletes, Strays, Mut
 
@@ -42,7 +42,7 @@ IsOver(r) == \E o \in over : o[1] = r.h /\ o[2] = r.p /\ (r.t <= o[3].t \/ M("EX
 IsFree(r) == r.h = None /\ (r.p = 0 \/ M("UNKNOWN_IS_HELD"))      \* with a number and no holder, the holder is unknown
 MayTake(n) == LET r == st[n].know IN IsFree(r) \/ Own(n, r) \/ IsOver(r) \/ st[n].wait = 0 \/ ~Leased \/ M("WHOLE_WAIT")
 
-Hold(n) ==           \* takes or renews the row: RegisterAccess.hold
+Hold(n) ==           \* takes or renews the row: LeaseStoreAccess.hold
   LET s == st[n]
       t == IF s.hold > 0 /\ s.hold >= s.top THEN s.hold ELSE s.top + 1
       same == M("OWN_VERSION") /\ Own(n, s.know) /\ t = s.know.t
@@ -68,7 +68,7 @@ Stray(n, r) ==       \* an answer to an earlier process
   /\ ans' = [ans EXCEPT ![n] = r]
   /\ UNCHANGED <<row, wr, st, over, shown, past, holder, nres, err>>
 
-Learn(n) ==          \* the answer arrives: RegisterKernel.handleAnswer
+Learn(n) ==          \* the answer arrives: LeaseKernel.handleAnswer
   /\ ans[n] # None
   /\ st[n].hold > 0 => st[n].lease > 0       \* an expired lease ends first
   /\ LET s == st[n]
@@ -91,31 +91,31 @@ Learn(n) ==          \* the answer arrives: RegisterKernel.handleAnswer
   /\ ans' = [ans EXCEPT ![n] = None]
   /\ UNCHANGED <<row, wr, over, past, nres>>
 
-Observe(s, r) ==     \* another candidate shows a row: RegisterAccess.observe
+Observe(s, r) ==     \* another candidate shows a row: LeaseStoreAccess.observe
   IF r.t > s.know.t \/ (r.t = s.know.t /\ r.v > s.know.v)
   THEN [s EXCEPT !.know = r, !.wait = D, !.top = Max(@, r.t), !.ver = Max(@, r.v)] ELSE s
 
-Hear(n, r) ==        \* a heartbeat, to which a leader yields: RegisterRoles.handleHeartbeat
+Hear(n, r) ==        \* a heartbeat, to which a leader yields: LeaseStateMachine.handleHeartbeat
   /\ r.h # n /\ r.t >= st[n].know.t
   /\ st' = [st EXCEPT ![n] = Observe([@ EXCEPT !.hold = 0, !.lease = 0], r)]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-Raise(n, t) ==       \* a term without a row: RegisterRoles.handleTerm
+Raise(n, t) ==       \* a term without a row: LeaseStateMachine.handleTerm
   /\ t > st[n].top
   /\ st' = [st EXCEPT ![n].top = t]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-End(n) ==            \* without a release: RegisterRoles.endLead
+End(n) ==            \* without a release: LeaseStateMachine.endLead
   /\ st[n].hold > 0
   /\ st' = [st EXCEPT ![n].hold = 0, ![n].lease = 0]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-HearRelease(n, o) == \* it shows a row that may never have been written: RegisterRoles.handleRelease
+HearRelease(n, o) == \* it shows a row that may never have been written: LeaseStateMachine.handleRelease
   /\ o[1] # n
   /\ st' = [st EXCEPT ![n] = Observe(@, o[3])]
   /\ UNCHANGED <<row, wr, ans, over, shown, past, holder, nres, err>>
 
-Release(n) ==        \* from the known row, and from the one that the last write may have left: RegisterAccess.release
+Release(n) ==        \* from the known row, and from the one that the last write may have left: LeaseStoreAccess.release
   LET s == st[n]
       from == {r \in {s.know, s.want} : Own(n, r)}
       next == [t |-> Max(s.know.t, s.want.t), h |-> None, p |-> 0, v |-> s.ver + 1]

@@ -4,7 +4,7 @@ import dev.regente.election.bully.BullyNominator;
 import dev.regente.election.bully.ClassicBully;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Kernel;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.ring.ClassicSettings;
@@ -20,7 +20,7 @@ public enum Algorithm {
 
     /** Creates the kernel of a candidate whose leaders a lease store confirms. */
     Kernel<ElectionMessage> registerKernel(ElectionSettings settings, String storeName, long renewalNanos) {
-        return new RegisterKernel(
+        return new LeaseKernel(
                 settings, storeName, renewalNanos, this == BULLY ? BullyNominator::new : RingNominator::new);
     }
 

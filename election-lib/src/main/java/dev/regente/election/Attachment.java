@@ -53,9 +53,9 @@ public final class Attachment<M> {
     private volatile @Nullable KernelHost<M> host;
 
     private Attachment(String name, Kernel<M> kernel, MessageCodec<M> codec) {
-        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(Participant.SINGLE)) {
+        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(LocalElection.SINGLE)) {
             throw new IllegalArgumentException("an attachment's name has 1 to 20 lower-case letters, digits and hyphens"
-                    + " and is not '" + Participant.SINGLE + "'; this one is '" + name + "'");
+                    + " and is not '" + LocalElection.SINGLE + "'; this one is '" + name + "'");
         }
         this.name = name;
         this.kernel = Objects.requireNonNull(kernel, "kernel");
@@ -195,7 +195,7 @@ public final class Attachment<M> {
     }
 
     /** Opens the stores of the kernel, for the node of this election. */
-    KernelSetup<M> open(NodeStorage storage, ElectionRun election) throws StorageException {
+    KernelSetup<M> open(NodeStorage storage, ElectionDriver election) throws StorageException {
         Map<String, Store> opened = new TreeMap<>();
         for (Map.Entry<String, Predicate<Value>> each : stores.entrySet()) {
             String file = name + "-" + each.getKey();
@@ -213,9 +213,9 @@ public final class Attachment<M> {
     }
 
     private final class Listener implements KernelSetup.Listener {
-        private final ElectionRun election;
+        private final ElectionDriver election;
 
-        Listener(ElectionRun election) {
+        Listener(ElectionDriver election) {
             this.election = election;
         }
 

@@ -3,7 +3,7 @@ package dev.regente.election;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.Objection;
 import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.members.MemberRights;
 import dev.regente.election.protocol.ElectionAsk;
@@ -137,7 +137,7 @@ final class Callbacks {
                 }
             } catch (Throwable e) {
                 over.set(true);
-                LastingThread.log(() -> LOG.error("the application's trace failed, and gets no more lines", e));
+                SupervisedThread.log(() -> LOG.error("the application's trace failed, and gets no more lines", e));
             }
         };
     }
@@ -176,7 +176,7 @@ final class Callbacks {
      */
     Runnable revocation(Lead lead, RevokeReason reason) {
         Runnable call = () -> revoked.accept(lead, reason);
-        return () -> LastingThread.insist(NO_MEMORY_NANOS, call);
+        return () -> SupervisedThread.insist(NO_MEMORY_NANOS, call);
     }
 
     /** Why the last {@code onElected} failed, in one line; null if it did not, or there was none. From any thread. */
@@ -203,7 +203,7 @@ final class Callbacks {
                 } catch (Throwable e) {
                     // most are called on the event loop, which must not fail with them
                     if (!failed.getAndSet(true)) {
-                        LastingThread.log(() ->
+                        SupervisedThread.log(() ->
                                 LOG.error("metrics of the application failed (further failures are not logged)", e));
                     }
                 }

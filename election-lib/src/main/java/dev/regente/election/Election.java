@@ -33,11 +33,11 @@ import java.util.function.Supplier;
  */
 public final class Election implements LeaderElection, AutoCloseable {
     private final Node node;
-    private final Participant participant;
+    private final LocalElection participant;
     private final ElectionState state;
     private final ElectionControl control;
 
-    Election(Node node, Participant participant) {
+    Election(Node node, LocalElection participant) {
         this.node = node;
         this.participant = participant;
         this.state = participant.state;
@@ -197,7 +197,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * an observer.
      */
     public Optional<String> whyMute() {
-        ElectionRun run = participant.last;
+        ElectionDriver run = participant.last;
         return run == null ? Optional.empty() : run.loop().query(run::whyMute).flatMap(why -> why);
     }
 
@@ -206,7 +206,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * seconds after that. Clocks may differ by {@link ElectionBuilder#clockTolerance}; a larger difference is logged.
      */
     public ClockComparison clocks() {
-        ElectionRun run = participant.last;
+        ElectionDriver run = participant.last;
         Duration tolerance = config().clockTolerance();
         return run == null
                 ? ClockComparison.of(config().self(), Map.of(), tolerance)
@@ -243,7 +243,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return control;
     }
 
-    Participant participant() {
+    LocalElection participant() {
         return participant;
     }
 

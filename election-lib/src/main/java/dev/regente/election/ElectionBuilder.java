@@ -470,7 +470,7 @@ public final class ElectionBuilder {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
                     + " a shared key does not say who asks");
         }
-        Participant single = new Participant("", config(), callbacks.copy(), List.copyOf(attachments));
+        LocalElection single = new LocalElection("", config(), callbacks.copy(), List.copyOf(attachments));
         return new Election(new Node(single.config(), single, null, warmsUp), single);
     }
 

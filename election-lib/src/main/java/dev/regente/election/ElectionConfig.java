@@ -4,8 +4,8 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.runtime.Membership;
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
@@ -338,11 +338,11 @@ public record ElectionConfig(
     }
 
     /** Becomes a candidate of the lease store. */
-    Membership join(long identity) throws RegisterException {
+    CandidateRegistration join(long identity) throws RegistrationException {
         String facts = facts().entrySet().stream()
                 .map(fact -> fact.getKey() + " " + fact.getValue())
                 .collect(Collectors.joining(", "));
-        return Membership.join(leaseStore, cluster, identity, facts, security instanceof Security.SharedKey);
+        return CandidateRegistration.join(leaseStore, cluster, identity, facts, security instanceof Security.SharedKey);
     }
 
     ElectionSettings settings() {

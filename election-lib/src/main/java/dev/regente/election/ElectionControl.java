@@ -21,9 +21,9 @@ import java.util.function.Supplier;
  */
 public final class ElectionControl {
     private final Node node;
-    private final Participant participant;
+    private final LocalElection participant;
 
-    ElectionControl(Node node, Participant participant) {
+    ElectionControl(Node node, LocalElection participant) {
         this.node = node;
         this.participant = participant;
     }
@@ -53,7 +53,7 @@ public final class ElectionControl {
             return false;
         }
         try (DataDirectory data = DataDirectory.open(config.data().get(), config.cluster(), config.self())) {
-            return data.wasWritten(Participant.TERM_STORE);
+            return data.wasWritten(LocalElection.TERM_STORE);
         } catch (StorageException e) {
             throw new ElectionStartException(e);
         }
@@ -86,7 +86,7 @@ public final class ElectionControl {
     /** Returns the members that this node knows, each with its address. Another node may know newer ones. */
     public Map<Roster.Member, String> members() {
         Map<Roster.Member, String> members = new LinkedHashMap<>();
-        ElectionRun run = participant.last;
+        ElectionDriver run = participant.last;
         (run == null ? ElectionMembers.configured(participant.config()) : run.members.members())
                 .forEach(each ->
                         members.put(new Roster.Member(each.id(), each.role(), each.priority()), each.address()));

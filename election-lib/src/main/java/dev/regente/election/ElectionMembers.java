@@ -20,14 +20,14 @@ import org.jspecify.annotations.Nullable;
 final class ElectionMembers implements MemberService.Host {
     private static final Log LOG = Log.of(Election.class);
 
-    private final ElectionRun election;
+    private final ElectionDriver election;
     private final List<Attachment<?>> attachments;
     /** The members since the last change; null if there was none. */
     private volatile @Nullable Configuration changed;
 
     private List<String> warnings = List.of();
 
-    ElectionMembers(ElectionRun election, List<Attachment<?>> attachments) {
+    ElectionMembers(ElectionDriver election, List<Attachment<?>> attachments) {
         this.election = election;
         this.attachments = attachments;
     }

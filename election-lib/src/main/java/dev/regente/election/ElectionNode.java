@@ -78,11 +78,11 @@ public final class ElectionNode implements AutoCloseable {
      * not-started}.
      */
     public Explanation explain() {
-        List<Participant> all = node.participants();
+        List<LocalElection> all = node.participants();
         return node.explain(() -> explain(all), all);
     }
 
-    private static Explanation explain(List<Participant> all) {
+    private static Explanation explain(List<LocalElection> all) {
         List<String> halted = all.stream()
                 .filter(each -> each.run().isHalted())
                 .map(each -> each.name)

@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.storage.StorageException;
 import java.io.IOException;
 import java.net.BindException;
@@ -54,7 +54,7 @@ public final class ElectionStartException extends Exception {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             boolean passes = (cause instanceof ElectionStartException start && start.temporary)
                     || (cause instanceof StorageException storage && storage.isInUse())
-                    || cause instanceof RegisterException
+                    || cause instanceof RegistrationException
                     || cause instanceof UnknownHostException
                     || cause instanceof CertificateNotYetValidException // the clock is not set yet
                     || (cause instanceof BindException && !PERMANENT.contains(cause.getMessage()))

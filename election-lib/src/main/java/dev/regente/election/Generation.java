@@ -3,8 +3,8 @@ package dev.regente.election;
 import dev.regente.election.eligibility.CheckThreads;
 import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.lease.LeaseRecord;
-import dev.regente.election.lease.runtime.Membership;
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
@@ -28,13 +28,13 @@ final class Generation implements NodeLoop.Owner {
 
     final Node node;
     /** The elections whose kernels run. Elements are removed on the loop only. */
-    final List<ElectionRun> runs = new CopyOnWriteArrayList<>();
+    final List<ElectionDriver> runs = new CopyOnWriteArrayList<>();
 
     ElectionConfig config;
     NodeLoop loop;
     NodeStorage storage;
 
-    private @Nullable Membership membership;
+    private @Nullable CandidateRegistration membership;
     private CheckThreads checkThreads;
     private @Nullable EligibilityWatch sharedCheck;
 
@@ -67,14 +67,14 @@ final class Generation implements NodeLoop.Owner {
                 loop.logLeaders(config.roster(), driftPpm, config.clockTolerance());
             }
             loop.listen();
-        } catch (StorageException | MeshException | RegisterException e) {
+        } catch (StorageException | MeshException | RegistrationException e) {
             throw new ElectionStartException(e);
         }
     }
 
     /** The two kinds of nodes differ in their files and on the wire. */
     private void createLoop(int port) throws StorageException, MeshException {
-        Participant single = node.single;
+        LocalElection single = node.single;
         List<KernelSetup<?>> kernels = new ArrayList<>();
         NodeLoop.Sharing sharing = null;
         MeshConfig network;
@@ -83,7 +83,7 @@ final class Generation implements NodeLoop.Owner {
             sharing = new NodeLoop.Sharing(NAMED, config.heartbeat().toNanos());
             network = config.network(storage.identity(), true, Map.of(NAMED, "many"), null);
         } else {
-            ElectionRun run = new ElectionRun(this, single, storage.records(Participant.TERM_STORE));
+            ElectionDriver run = new ElectionDriver(this, single, storage.records(LocalElection.TERM_STORE));
             runs.add(run);
             for (Attachment<?> attachment : single.attachments) {
                 kernels.add(attachment.open(storage, run));
@@ -100,21 +100,21 @@ final class Generation implements NodeLoop.Owner {
     }
 
     /** Starts the threads and the elections. Does not block. */
-    void start(List<Participant> participants) {
+    void start(List<LocalElection> participants) {
         if (node.single == null) {
             participants.forEach(this::open);
             loop.start(() -> {});
         } else {
-            ElectionRun run = runs.get(0);
+            ElectionDriver run = runs.get(0);
             run.bind(loop.host(run.setup));
             loop.start(run::started);
         }
     }
 
     /** Opens a named election. */
-    void open(Participant participant) {
+    void open(LocalElection participant) {
         try {
-            ElectionRun run = new ElectionRun(this, participant, storage.row(participant.name));
+            ElectionDriver run = new ElectionDriver(this, participant, storage.row(participant.name));
             runs.add(run);
             run.openNamed();
         } catch (StorageException e) {
@@ -152,13 +152,13 @@ final class Generation implements NodeLoop.Owner {
     /** Begins a graceful stop, which releases all leads. {@link Node#ended} follows. */
     void stop() {
         boolean leads = runs.stream().anyMatch(run -> run.state.validLead() != null);
-        loop.stop(() -> runs.forEach(ElectionRun::end), leads ? NodeLoop.LINGER_NANOS : 0);
+        loop.stop(() -> runs.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
     }
 
     // --- calls of the loop
 
     @Override
-    public @Nullable Membership membership() {
+    public @Nullable CandidateRegistration membership() {
         return membership;
     }
 

@@ -14,7 +14,7 @@ import dev.regente.election.security.Credentials;
 import dev.regente.election.storage.RecordStore;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ public final class Members {
         Optional<CredentialSource> credentials = config.credentials().map(source -> new Own(source, node));
         client = new MemberClient(
                 config.addresses(),
-                (asked, address, question) -> Question.ask(network(config, credentials, asked, address), question));
+                (asked, address, question) -> AdminRequest.ask(network(config, credentials, asked, address), question));
         force = false;
     }
 
@@ -75,7 +75,7 @@ public final class Members {
             ElectionConfig config, Optional<CredentialSource> credentials, NodeId node, String address) {
         return new MeshConfig(
                 config.cluster(),
-                Question.ASKER,
+                AdminRequest.ASKER,
                 Address.parse("127.0.0.1:0"),
                 Map.of(node, Address.parse(address)),
                 1,
@@ -111,7 +111,7 @@ public final class Members {
      * never changed: then they are those of the node's settings.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
-        Path file = data.resolve(Participant.TERM_STORE + ".record");
+        Path file = data.resolve(LocalElection.TERM_STORE + ".record");
         List<Value> records = Files.exists(file) ? RecordStore.peek(file) : List.of();
         return records.stream()
                 .map(TermRecord::fromValue)

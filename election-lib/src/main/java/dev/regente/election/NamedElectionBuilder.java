@@ -135,6 +135,6 @@ public final class NamedElectionBuilder {
      */
     public Election open() {
         ElectionConfig config = node.config().named(priority, preemption, asksBeforeHandOff);
-        return node.open(new Participant(name, config, callbacks.copy(), List.of()));
+        return node.open(new LocalElection(name, config, callbacks.copy(), List.of()));
     }
 }

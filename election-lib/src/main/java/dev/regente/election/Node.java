@@ -56,7 +56,7 @@ final class Node {
     /** Outlives the generations, so that callbacks stay in order across a restart. */
     final CallbackThread callbacks = new CallbackThread();
     /** The only election, which has a channel and a record file of its own; null on a node with named elections. */
-    final @Nullable Participant single;
+    final @Nullable LocalElection single;
     /** The eligibility check for all named elections. */
     final EligibilityWatch.@Nullable Check sharedCheck;
 
@@ -77,7 +77,7 @@ final class Node {
 
     Node(
             ElectionConfig config,
-            @Nullable Participant single,
+            @Nullable LocalElection single,
             EligibilityWatch.@Nullable Check sharedCheck,
             boolean warmsUp) {
         this.configured = config;
@@ -106,7 +106,7 @@ final class Node {
     }
 
     /** Asks the event loop for an explanation, and adds what is wrong with the callbacks. Blocks for at most a second. */
-    Explanation explain(Supplier<Explanation> onLoop, List<Participant> concerned) {
+    Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
         Optional<Explanation> answer = isRunning() ? generation.loop.query(onLoop) : Optional.empty();
         if (!isRunning()) {
             return Explanation.of(generation == null && !closed ? "not-started" : "stopped");
@@ -129,7 +129,7 @@ final class Node {
         return single == null ? "node" : "election";
     }
 
-    List<Participant> participants() {
+    List<LocalElection> participants() {
         return single != null
                 ? List.of(single)
                 : elections().stream().map(Election::participant).toList();
@@ -315,7 +315,7 @@ final class Node {
     // --- named elections
 
     /** Takes part in an election. During a recovery, the next generation opens it. */
-    synchronized Election open(Participant participant) {
+    synchronized Election open(LocalElection participant) {
         Generation last = started();
         if (state != State.RUNNING && state != State.RECOVERING) {
             throw new IllegalStateException("the node has stopped");
@@ -333,7 +333,7 @@ final class Node {
 
     /** Leaves one election, and waits for that and for the callbacks. The single election takes its node along. */
     void close(Election election) {
-        Participant participant = election.participant();
+        LocalElection participant = election.participant();
         if (participant == single) {
             close();
             return;

@@ -12,7 +12,7 @@ import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
-import dev.regente.election.protocol.PreCheckRound;
+import dev.regente.election.protocol.PreVoteRound;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -49,7 +49,7 @@ public final class BullyNominator implements Nominator {
     private final LocalNode node;
 
     private Phase phase = Phase.IDLE;
-    private final PreCheckRound preCheck;
+    private final PreVoteRound preCheck;
     /** The higher nodes that have not answered yet. */
     private final TreeSet<NodeId> unanswered = new TreeSet<>();
     /** The higher node that campaigns. */
@@ -63,7 +63,7 @@ public final class BullyNominator implements Nominator {
     public BullyNominator(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
-        this.preCheck = new PreCheckRound(confirmation);
+        this.preCheck = new PreVoteRound(confirmation);
         this.failedNominees = new FailedNominees(node);
     }
 

@@ -41,8 +41,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     private final Admission admission;
     private final CandidateCheck eligibility;
     private final RoleChanges roles;
-    private final HandOffs handOffs;
-    private final Lineage lineage;
+    private final LeadershipTransfers handOffs;
+    private final MembershipHistoryCheck lineage;
     private final PeerMessages messages;
 
     private boolean closed;
@@ -63,8 +63,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         admission = new Admission(node, voter, outbox, peers, follower, new AdmissionListener());
         eligibility = new CandidateCheck(node, voter, admission);
         roles = new RoleChanges(node, voter, peers, follower, eligibility, algorithm);
-        handOffs = new HandOffs(node, voter, peers, roles);
-        lineage = new Lineage(node, voter, peers, roles);
+        handOffs = new LeadershipTransfers(node, voter, peers, roles);
+        lineage = new MembershipHistoryCheck(node, voter, peers, roles);
         messages = new PeerMessages(node, voter, peers, admission, roles, handOffs, lineage);
     }
 
@@ -342,14 +342,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
                 eligibility.setSteppedDown(false);
                 roles.startNomination();
             }
-            case HandOffs.DRAIN -> handOffs.drainTimedOut();
+            case LeadershipTransfers.DRAIN -> handOffs.drainTimedOut();
             case Leader.HEARTBEAT -> roles.sendHeartbeats();
             case Leader.AT_RISK -> roles.leader.warnOfLeadEnd();
             case Leader.LEAD_END -> roles.leadExpired();
             case Candidate.VOTE_AGAIN -> roles.continueCampaign();
             case Candidate.DEADLINE -> roles.campaignTimedOut();
-            case PrincipalReturn.HOLD_DOWN -> roles.principalReturn.holdDownEnded(eligibility.whyIneligible());
-            case PrincipalReturn.PROBE -> roles.principalReturn.probeEnded();
+            case PreferredLeaderTakeover.HOLD_DOWN -> roles.principalReturn.holdDownEnded(eligibility.whyIneligible());
+            case PreferredLeaderTakeover.PROBE -> roles.principalReturn.probeEnded();
             default -> roles.nominator.timerFired(timer);
         }
     }

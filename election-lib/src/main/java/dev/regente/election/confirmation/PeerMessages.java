@@ -32,8 +32,8 @@ final class PeerMessages {
     private final Peers peers;
     private final Admission admission;
     private final RoleChanges roles;
-    private final HandOffs handOffs;
-    private final Lineage lineage;
+    private final LeadershipTransfers handOffs;
+    private final MembershipHistoryCheck lineage;
 
     PeerMessages(
             LocalNode node,
@@ -41,8 +41,8 @@ final class PeerMessages {
             Peers peers,
             Admission admission,
             RoleChanges roles,
-            HandOffs handOffs,
-            Lineage lineage) {
+            LeadershipTransfers handOffs,
+            MembershipHistoryCheck lineage) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;

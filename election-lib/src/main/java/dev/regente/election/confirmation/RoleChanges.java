@@ -35,8 +35,8 @@ final class RoleChanges implements Nominator.Confirmation {
     final Candidate candidate;
     final Leader leader;
     final Reconfiguration members;
-    final PreChecks preChecks;
-    final PrincipalReturn principalReturn;
+    final PreVotes preChecks;
+    final PreferredLeaderTakeover principalReturn;
     final FlapDamping damping;
     final Nominator nominator;
 
@@ -60,8 +60,8 @@ final class RoleChanges implements Nominator.Confirmation {
         this.candidate = new Candidate(node, voter);
         this.leader = new Leader(node, voter, peers);
         this.members = new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting);
-        this.preChecks = new PreChecks(node, voter, follower, leader);
-        this.principalReturn = new PrincipalReturn(node, follower);
+        this.preChecks = new PreVotes(node, voter, follower, leader);
+        this.principalReturn = new PreferredLeaderTakeover(node, follower);
         this.damping = new FlapDamping(node);
         this.nominator = algorithm.apply(this);
     }

@@ -14,10 +14,10 @@
  * </ul>
  *
  * <p>{@link dev.regente.election.confirmation.RoleChanges} decides when a node changes its role (R7, R11, R12). The others have
- * one job each: {@link dev.regente.election.confirmation.PreChecks} (R9), {@link dev.regente.election.confirmation.HandOffs}
- * (R8), {@link dev.regente.election.confirmation.PrincipalReturn} and {@link dev.regente.election.confirmation.FlapDamping} (R10),
+ * one job each: {@link dev.regente.election.confirmation.PreVotes} (R9), {@link dev.regente.election.confirmation.LeadershipTransfers}
+ * (R8), {@link dev.regente.election.confirmation.PreferredLeaderTakeover} and {@link dev.regente.election.confirmation.FlapDamping} (R10),
  * {@link dev.regente.election.confirmation.CandidateCheck}, and {@link dev.regente.election.confirmation.Admission} with {@link
  * dev.regente.election.confirmation.Peers} (R13), {@link dev.regente.election.confirmation.Reconfiguration} (R14) and {@link
- * dev.regente.election.confirmation.Lineage} (R15).
+ * dev.regente.election.confirmation.MembershipHistoryCheck} (R15).
  */
 package dev.regente.election.confirmation;

@@ -1,7 +1,7 @@
 package dev.regente.election.eligibility;
 
 import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.Timers;
@@ -103,7 +103,7 @@ public final class EligibilityWatch {
                 hasCallStarted = true;
                 Objection found = call();
                 // without an answer, the check would never be called again
-                LastingThread.insist(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
+                SupervisedThread.insist(Long.MAX_VALUE, () -> loop.execute(() -> handleAnswer(found)));
             });
         }
     }

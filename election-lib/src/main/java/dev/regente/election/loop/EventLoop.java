@@ -39,7 +39,7 @@ public final class EventLoop implements Timers {
 
     private final Selector selector;
     private final Owner owner;
-    private final LastingThread thread;
+    private final SupervisedThread thread;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean wakeupPending = new AtomicBoolean();
     private final TimerQueue timers = new TimerQueue();
@@ -58,7 +58,7 @@ public final class EventLoop implements Timers {
     public EventLoop(String name, Owner owner) throws IOException {
         this.selector = Selector.open();
         this.owner = owner;
-        this.thread = new LastingThread(name, this::turn, this::fail);
+        this.thread = new SupervisedThread(name, this::turn, this::fail);
     }
 
     /** Starts the thread. */

@@ -8,7 +8,7 @@ import org.slf4j.spi.LocationAwareLogger;
 
 /**
  * A logger for which the threads of a node never wait, because an appender may block, for instance on a full pipe. The lines of a
- * {@link LastingThread} are formatted at the call and pass through the {@link LogQueue}. Other threads, such as those of starts and
+ * {@link SupervisedThread} are formatted at the call and pass through the {@link LogQueue}. Other threads, such as those of starts and
  * jobs, log directly, so that their lines keep the thread's name and context. Arguments are those of SLF4J. Thread-safe.
  */
 public final class Log {
@@ -67,7 +67,7 @@ public final class Log {
         FormattingTuple line = MessageFormatter.arrayFormat(format, arguments);
         String text = line.getMessage();
         Throwable cause = line.getThrowable();
-        if (isAlwaysQueued || LastingThread.isAnyCurrent()) {
+        if (isAlwaysQueued || SupervisedThread.isAnyCurrent()) {
             LogQueue.SHARED.add(() -> write(level, text, cause));
         } else {
             write(level, text, cause);

@@ -98,7 +98,7 @@ public final class LogQueue {
     /** Returns false after a failure, which cannot be logged: of an appender, of a thread's start, or of a hook while the JVM exits. */
     private static boolean attempt(long noMemoryNanos, Runnable task) {
         try {
-            LastingThread.insist(noMemoryNanos, task);
+            SupervisedThread.insist(noMemoryNanos, task);
             return true;
         } catch (Throwable e) {
             return false;
@@ -116,7 +116,7 @@ public final class LogQueue {
             last = lines.peekLast();
             blockedMillis = TimeUnit.NANOSECONDS.toMillis(NanoClock.nanos() - lineBeganNanos);
         }
-        if (last != null && !LastingThread.isAnyCurrent()) {
+        if (last != null && !SupervisedThread.isAnyCurrent()) {
             Waits.await(last.written, FLUSH_MILLIS - blockedMillis);
         }
     }

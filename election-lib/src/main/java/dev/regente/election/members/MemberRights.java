@@ -1,7 +1,7 @@
 package dev.regente.election.members;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -21,7 +21,7 @@ public record MemberRights(Set<NodeId> named) {
     }
 
     /** Returns why this asker may not make this change; empty if it may. */
-    Optional<String> refusal(Question.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
+    Optional<String> refusal(AdminRequest.Asker asker, MemberRequest.Change change, Set<NodeId> removed) {
         if (asker.certified().isEmpty()) {
             return Optional.empty();
         }

@@ -20,7 +20,7 @@ import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.NodeLoop;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -84,7 +84,7 @@ public final class MemberService {
     }
 
     /** Answers the text of a request with the text of an answer. */
-    public String answer(String question, Question.Asker asker) {
+    public String answer(String question, AdminRequest.Asker asker) {
         try {
             return MemberCodec.encode(answer(MemberCodec.decodeRequest(question), asker));
         } catch (IllegalArgumentException e) {
@@ -92,7 +92,7 @@ public final class MemberService {
         }
     }
 
-    private MemberAnswer answer(MemberRequest request, Question.Asker asker) {
+    private MemberAnswer answer(MemberRequest request, AdminRequest.Asker asker) {
         if (member(self).isEmpty()) {
             Map<NodeId, String> addresses = new LinkedHashMap<>();
             host.members().forEach(each -> addresses.put(each.id(), each.address()));
@@ -117,7 +117,7 @@ public final class MemberService {
     }
 
     /** Logs who asks for what when it begins, and how it ends. */
-    private void log(Change change, Question.Asker asker, MemberAnswer answer) {
+    private void log(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
         String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
         String line = (asker + " asks to " + MemberCodec.encode(change) + outcome).replaceAll("\\p{Cntrl}", " ");
         if (!line.equals(lastLogged)) {

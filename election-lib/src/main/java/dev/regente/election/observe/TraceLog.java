@@ -1,6 +1,6 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -31,13 +31,13 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
 
     private final RollingFile file;
     private final BlockingQueue<String> queue = new ArrayBlockingQueue<>(MAX_QUEUED);
-    private final LastingThread writer;
+    private final SupervisedThread writer;
     private volatile boolean closed;
     private long lost;
 
     private TraceLog(RollingFile file) {
         this.file = file;
-        this.writer = new LastingThread("regente-trace", this::writeNext, e -> countLost());
+        this.writer = new SupervisedThread("regente-trace", this::writeNext, e -> countLost());
     }
 
     /**

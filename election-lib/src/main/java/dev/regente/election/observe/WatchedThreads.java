@@ -1,6 +1,6 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 
 /**
@@ -19,9 +19,9 @@ final class WatchedThreads extends ThreadGroup {
 
     @Override
     public void uncaughtException(Thread thread, Throwable e) {
-        LastingThread.insist(
+        SupervisedThread.insist(
                 Long.MAX_VALUE,
-                () -> LastingThread.log(() -> LOG.error(
+                () -> SupervisedThread.log(() -> LOG.error(
                         "{}: the thread {} of its HTTP endpoint has ended: if the endpoint does not answer any more,"
                                 + " restart the process",
                         node,

@@ -7,7 +7,7 @@ import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
-import dev.regente.election.protocol.PreCheckRound;
+import dev.regente.election.protocol.PreVoteRound;
 
 /**
  * The baseline for comparisons: each node waits for a random number of slots, which the host draws, asks a majority whether it
@@ -29,13 +29,13 @@ public final class RandomNominator implements Nominator {
     private final LocalNode node;
 
     private Phase phase = Phase.IDLE;
-    private final PreCheckRound preCheck;
+    private final PreVoteRound preCheck;
 
     /** Creates the nominator of one node. */
     public RandomNominator(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
-        this.preCheck = new PreCheckRound(confirmation);
+        this.preCheck = new PreVoteRound(confirmation);
     }
 
     @Override

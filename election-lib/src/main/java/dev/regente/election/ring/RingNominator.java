@@ -15,7 +15,7 @@ import dev.regente.election.protocol.ElectionMessage.PreCheckAnswer;
 import dev.regente.election.protocol.FailedNominees;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
-import dev.regente.election.protocol.PreCheckRound;
+import dev.regente.election.protocol.PreVoteRound;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -52,7 +52,7 @@ public final class RingNominator implements Nominator {
 
     private Phase phase = Phase.IDLE;
     /** Each lap has a round of direct questions to all voters, with the same number. */
-    private final PreCheckRound preCheck;
+    private final PreVoteRound preCheck;
     /** The voters that have answered a direct question: their links work in both directions. */
     private final TreeSet<NodeId> answeredBy = new TreeSet<>();
     /** Whether the lap of this node has returned. */
@@ -67,7 +67,7 @@ public final class RingNominator implements Nominator {
         this.failedNominees = new FailedNominees(node);
         this.forwarder = new LapForwarder(node, this::handleReturnedLap);
         this.lapResult = new LapResult(node, failedNominees);
-        this.preCheck = new PreCheckRound(confirmation);
+        this.preCheck = new PreVoteRound(confirmation);
     }
 
     private long timeoutNanos() {

@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
@@ -49,7 +49,7 @@ public final class CallbackThread {
     private final PolledTimers timers = new PolledTimers();
     private volatile NodeId self;
     /** Null while there is no thread. Changed under the monitor. */
-    private volatile LastingThread thread;
+    private volatile SupervisedThread thread;
     /** Whether the node may still queue callbacks. Guarded by the monitor. */
     private boolean isNeeded;
     /** The callbacks that were taken from the queue, the oldest first. */
@@ -70,7 +70,7 @@ public final class CallbackThread {
         self = node;
         isNeeded = true;
         if (thread == null) {
-            LastingThread created = new LastingThread("regente-" + node + "-listener", this::callNext, this::failed);
+            SupervisedThread created = new SupervisedThread("regente-" + node + "-listener", this::callNext, this::failed);
             created.start();
             thread = created;
         }
@@ -106,7 +106,7 @@ public final class CallbackThread {
     }
 
     private void wake() {
-        LastingThread current = thread;
+        SupervisedThread current = thread;
         if (current != null) {
             current.wake();
         }
@@ -183,7 +183,7 @@ public final class CallbackThread {
     }
 
     private StackTraceElement[] stackTrace() {
-        LastingThread current = thread;
+        SupervisedThread current = thread;
         return current == null ? new StackTraceElement[0] : current.stackTrace();
     }
 
@@ -248,7 +248,7 @@ public final class CallbackThread {
         Throwable failure = unlogged;
         unlogged = null;
         try {
-            LastingThread.log(() -> LOG.error("{}: {} of the application failed", self, unloggedName, failure));
+            SupervisedThread.log(() -> LOG.error("{}: {} of the application failed", self, unloggedName, failure));
         } catch (OutOfMemoryError e) {
             // tried again before the next callback, or after a moment
             unlogged = failure;

@@ -2,7 +2,7 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.Value;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.storage.StorageException;
@@ -32,7 +32,7 @@ final class DiskThread {
 
     private final LinkedBlockingQueue<Write> queue = new LinkedBlockingQueue<>();
     private final EventLoop loop;
-    private final LastingThread thread;
+    private final SupervisedThread thread;
     private final List<Write> batch = new ArrayList<>();
     private volatile boolean abandoned;
 
@@ -43,7 +43,7 @@ final class DiskThread {
 
     DiskThread(String name, EventLoop loop) {
         this.loop = loop;
-        this.thread = new LastingThread(name, this::writeNext, this::failed);
+        this.thread = new SupervisedThread(name, this::writeNext, this::failed);
     }
 
     void start() {

@@ -10,7 +10,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Restored;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.protocol.ElectionMessage;
@@ -191,7 +191,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (to.equals(node.self)) {
             throw new IllegalStateException("a kernel sent a message to itself");
         }
-        if (to.equals(RegisterKernel.STORE)) {
+        if (to.equals(LeaseKernel.STORE)) {
             node.register.send(name(), setup.codec().encode(message), answer -> received(to, answer));
         } else {
             sendToPeer(to, message);

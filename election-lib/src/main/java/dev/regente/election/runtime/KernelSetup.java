@@ -7,7 +7,7 @@ import dev.regente.election.kernel.MessageCodec;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,7 +53,7 @@ public record KernelSetup<M>(
         default void connected(NodeId peer, String profile) {}
 
         /** Answers a question of an operator; empty if it is none for this kernel. */
-        default String asked(String question, Question.Asker asker) {
+        default String asked(String question, AdminRequest.Asker asker) {
             return "";
         }
 

@@ -4,7 +4,7 @@ import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.CandidateRegistration;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Timers;
@@ -58,7 +58,7 @@ public final class NodeLoop {
      */
     public interface Owner {
         /** Returns this process as a candidate of a register; null if a majority of the nodes confirms leaders. */
-        default Membership membership() {
+        default CandidateRegistration membership() {
             return null;
         }
 
@@ -87,7 +87,7 @@ public final class NodeLoop {
     /** A channel without messages: who has it understands the history of the members. */
     static final String HISTORY = "regente-history";
 
-    private final NodeEnd end;
+    private final NodeShutdown end;
     /** What completes the future of each submitted task that has not run. */
     private final Set<Runnable> unanswered = ConcurrentHashMap.newKeySet();
 
@@ -111,7 +111,7 @@ public final class NodeLoop {
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
         channels.add(HISTORY);
-        Membership membership = owner.membership();
+        CandidateRegistration membership = owner.membership();
         this.config = (membership == null
                         ? config
                         : membership.key().map(config::withKey).orElse(config))
@@ -122,7 +122,7 @@ public final class NodeLoop {
             throw new MeshException("cannot open a selector: " + e.getMessage());
         }
         this.node = new RunningNode(this.config, loop, kernels, sharing, membership, callbacks, this::fail);
-        this.end = new NodeEnd(this.config.logName(), owner, node, this::markEnded);
+        this.end = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
     /** Passes the end of the event loop on. */

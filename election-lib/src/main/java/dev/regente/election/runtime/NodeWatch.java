@@ -187,7 +187,7 @@ final class NodeWatch implements LeaderLog.View {
     /** Compares the round trips and disk writes of this node with the settings of an election by majority. */
     Optional<String> slowness(ElectionSettings settings, Roster roster) {
         long writeNanos = node.disk.recentWriteNanos(RECENT_WRITE_TIMEOUTS * settings.timeoutNanos());
-        return Slowness.describe(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
+        return TimingCheck.describe(settings, peerClocks.majorityRoundTripNanos(roster), writeNanos);
     }
 
     @Override

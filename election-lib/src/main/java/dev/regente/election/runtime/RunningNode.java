@@ -2,13 +2,13 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.runtime.Membership;
+import dev.regente.election.lease.runtime.CandidateRegistration;
 import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.OwnAddress;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -29,7 +29,7 @@ final class RunningNode implements Mesh.Listener {
     final StoreThread register;
 
     final SplittableRandom random = new SplittableRandom();
-    final Turns turns;
+    final KernelEventQueue turns;
     final NodeWatch watch;
     /** The channel that elections share, numbered after the others; null if there is none. */
     final SharedChannel shared;
@@ -56,7 +56,7 @@ final class RunningNode implements Mesh.Listener {
             EventLoop loop,
             List<KernelSetup<?>> kernels,
             NodeLoop.Sharing sharing,
-            Membership membership,
+            CandidateRegistration membership,
             CallbackThread callbacks,
             Consumer<String> onBroken) {
         this.self = config.self();
@@ -70,7 +70,7 @@ final class RunningNode implements Mesh.Listener {
                 ? null
                 : new StoreThread("regente-" + self + "-database", membership, loop, mesh::changePeers);
         this.watch = new NodeWatch(this, config);
-        this.turns = new Turns(loop, watch::checkClocks);
+        this.turns = new KernelEventQueue(loop, watch::checkClocks);
         for (KernelSetup<?> kernel : kernels) {
             KernelHost<?> host = new KernelHost<>(this, kernel, hosts.size() + 1, kernel.name());
             hosts.add(host);
@@ -195,7 +195,7 @@ final class RunningNode implements Mesh.Listener {
     }
 
     @Override
-    public String asked(String question, Question.Asker asker) {
+    public String asked(String question, AdminRequest.Asker asker) {
         for (KernelHost<?> host : List.copyOf(hosts())) {
             String answer = isRunning() ? host.setup().listener().asked(question, asker) : "";
             if (!answer.isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 /**
  * The data directory of one node, open in one process at a time.
  *
- * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, {@link DiskMarks} that show whether
+ * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, {@link DiskCopyDetector} that show whether
  * it was copied, and one file for each store. A
  * listed store must exist and be intact: a directory whose record is missing is refused and never starts again at term 0 (rule
  * R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between leaves an unused
@@ -73,7 +73,7 @@ public final class DataDirectory implements AutoCloseable {
             DirectoryMeta own = loadMeta(directory, cluster, self);
             // the previous process may have ended after creating a file and before its name was durable
             makeNamesDurable(directory);
-            opened = new DataDirectory(directory, jvmLock, lockFile, DiskMarks.check(directory), own);
+            opened = new DataDirectory(directory, jvmLock, lockFile, DiskCopyDetector.check(directory), own);
             return opened;
         } finally {
             if (opened == null) {
@@ -246,7 +246,7 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public synchronized void close() {
         if (lockFile.isOpen()) {
-            DiskMarks.closed(directory);
+            DiskCopyDetector.closed(directory);
             FileBytes.close(lockFile);
             jvmLock.unlock();
         }

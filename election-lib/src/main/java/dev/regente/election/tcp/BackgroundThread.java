@@ -1,6 +1,6 @@
 package dev.regente.election.tcp;
 
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -36,7 +36,7 @@ final class BackgroundThread {
                 try {
                     work.run();
                 } catch (Throwable e) {
-                    LastingThread.insist(Long.MAX_VALUE, () -> onFailure.accept(e));
+                    SupervisedThread.insist(Long.MAX_VALUE, () -> onFailure.accept(e));
                 }
             });
             return true;

@@ -67,7 +67,7 @@ public final class Mesh {
         void linkDown(NodeId peer);
 
         /** Answers a question of somebody who has proven to belong to the cluster; empty if nobody here can. */
-        default String asked(String question, Question.Asker asker) {
+        default String asked(String question, AdminRequest.Asker asker) {
             return "";
         }
 
@@ -289,14 +289,14 @@ public final class Mesh {
     void answer(Link link, String cluster, String question) {
         String refusal = greeting.refusalOfCluster(cluster);
         if (refusal != null) {
-            refuse(link, Question.ASKER, refusal);
+            refuse(link, AdminRequest.ASKER, refusal);
             return;
         }
         Set<NodeId> certified = link.authentication().tls() == null
                 ? Set.of()
                 : link.authentication().provenNodes();
         String host = link.remote().replaceAll("^/|:[0-9]+$", "");
-        link.send(Frames.CONTROL, Control.answer(listener.asked(question, new Question.Asker(certified, host))));
+        link.send(Frames.CONTROL, Control.answer(listener.asked(question, new AdminRequest.Asker(certified, host))));
         link.closeGracefully();
     }
 

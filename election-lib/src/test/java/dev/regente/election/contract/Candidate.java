@@ -4,8 +4,8 @@ import dev.regente.election.JdbcRegister;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.runtime.Membership;
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.protocol.RegisterRow;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -14,11 +14,11 @@ import javax.sql.DataSource;
 
 /** A candidate without a kernel and a thread: the test makes its requests to the lease table. */
 final class Candidate {
-    final Membership membership;
+    final CandidateRegistration membership;
     private LeaseStore.Session session;
     private final long identity = LeaseRecord.newIdentity(Duration.ofSeconds(3));
 
-    Candidate(DataSource database) throws RegisterException {
+    Candidate(DataSource database) throws RegistrationException {
         JdbcRegister register = JdbcRegister.of(database).withoutPort();
         LeaseStore store = new LeaseStore() {
             @Override
@@ -32,7 +32,7 @@ final class Candidate {
                 return register.settings();
             }
         };
-        membership = Membership.join(store, "orders", identity, "any settings", false);
+        membership = CandidateRegistration.join(store, "orders", identity, "any settings", false);
     }
 
     /** Returns a row that this candidate holds. */

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.regente.election.contract.FaultyDataSource.Fault;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
@@ -229,11 +229,11 @@ abstract class FaultContract {
         });
     }
 
-    private static Candidate join(DataSource source) throws RegisterException {
+    private static Candidate join(DataSource source) throws RegistrationException {
         for (int attempt = 0; ; attempt++) {
             try {
                 return new Candidate(source);
-            } catch (RegisterException e) {
+            } catch (RegistrationException e) {
                 if (attempt == 2) {
                     throw e;
                 }

@@ -66,7 +66,7 @@ class LogQueueTest {
 
         StringBuilder changing = new StringBuilder("before");
         LogQueue.SHARED.add(unblocked::join);
-        LastingThread loop = new LastingThread(
+        SupervisedThread loop = new SupervisedThread(
                 "loop",
                 () -> {
                     log.debug("{}", changing);

@@ -3,7 +3,7 @@ package dev.regente.election.members;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,7 +32,7 @@ class MemberRightsTest {
     void whoMayChangeTheMembers(String certified, String named, int leaving, String expected) {
         assertThat(new MemberRights(nodes(named))
                         .refusal(
-                                new Question.Asker(nodes(certified), "10.0.0.1"),
+                                new AdminRequest.Asker(nodes(certified), "10.0.0.1"),
                                 new MemberRequest.Remove(NodeId.of(leaving), false),
                                 nodes("2"))
                         .orElse("allowed"))

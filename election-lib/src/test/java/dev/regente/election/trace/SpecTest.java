@@ -2,7 +2,7 @@ package dev.regente.election.trace;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.election.lease.kernel.RegisterRule;
+import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.Rule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -26,7 +26,7 @@ class SpecTest {
     void modelUsesRuleNamesOfKernel() throws IOException {
         assertThat(rulesOf("Election.tla")).hasSizeGreaterThan(10).isSubsetOf(names(Rule.values()));
         assertThat(rulesOf("Members.tla")).hasSize(5).isSubsetOf(names(Rule.values()));
-        assertThat(rulesOf("Register.tla")).hasSizeGreaterThan(5).isSubsetOf(names(RegisterRule.values()));
+        assertThat(rulesOf("Register.tla")).hasSizeGreaterThan(5).isSubsetOf(names(LeaseRule.values()));
     }
 
     private static Set<String> rulesOf(String model) throws IOException {
@@ -44,7 +44,7 @@ class SpecTest {
     void everyRuleIsDocumented() throws IOException {
         String page = Files.readString(SPEC.resolve("README.md"));
         List<String> missing = new ArrayList<>(names(Rule.values()));
-        missing.addAll(names(RegisterRule.values()));
+        missing.addAll(names(LeaseRule.values()));
         missing.removeIf(
                 rule -> Pattern.compile("\\b" + rule + "\\b").matcher(page).find());
         assertThat(missing).isEmpty();

@@ -14,7 +14,7 @@ import java.util.Map;
 final class ValueAnswers {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
     private final Cache<String> keys = new Cache<>(Answers::key);
-    private final Cache<Sense> senses = new Cache<>(Sense::of);
+    private final Cache<ValueCategory> senses = new Cache<>(ValueCategory::of);
 
     ValueAnswers(Columns columns, Answers answers) {
         Map<String, Integer> indexes = new HashMap<>();
@@ -28,7 +28,7 @@ final class ValueAnswers {
         return byColumn.containsKey(column);
     }
 
-    Sense sense(String text) {
+    ValueCategory sense(String text) {
         return senses.apply(text);
     }
 
@@ -39,7 +39,7 @@ final class ValueAnswers {
             return null;
         }
         Meaning meaning = meanings.get(keys.apply(text));
-        boolean isOther = meaning == null && (sense(text) == Sense.UNKNOWN || sense(text) == Sense.MOVEMENT);
+        boolean isOther = meaning == null && (sense(text) == ValueCategory.UNKNOWN || sense(text) == ValueCategory.MOVEMENT);
         return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
     }
 

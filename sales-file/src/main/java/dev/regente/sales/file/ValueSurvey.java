@@ -196,7 +196,7 @@ final class ValueSurvey {
                 || entry.cells().stream()
                         .anyMatch(cell -> !cell.isEmpty()
                                 && Character.isLetter(cell.charAt(0))
-                                && meanings.sense(cell) == Sense.BACK);
+                                && meanings.sense(cell) == ValueCategory.BACK);
     }
 
     /** Returns the counts of a value; null for one that is not worth the room. */
@@ -206,14 +206,14 @@ final class ValueSurvey {
         if (lines != null) {
             return lines;
         }
-        Sense sense = meanings.sense(text);
-        column.isStatement |= sense == Sense.RECEIVED;
+        ValueCategory sense = meanings.sense(text);
+        column.isStatement |= sense == ValueCategory.RECEIVED;
         if (column.values.size() >= MAX_VALUES) {
             column.hasMany = true;
-            if (meanings.meaning(column.index, text) != null || (sense == Sense.RECEIVED && !isCause)) {
+            if (meanings.meaning(column.index, text) != null || (sense == ValueCategory.RECEIVED && !isCause)) {
                 return null;
             }
-            if (!isCause && (sense == Sense.UNKNOWN || sense == Sense.MOVEMENT)) {
+            if (!isCause && (sense == ValueCategory.UNKNOWN || sense == ValueCategory.MOVEMENT)) {
                 text = Answers.OTHER_VALUES;
             } else if (column.values.size() >= 2 * MAX_VALUES) {
                 return null;
@@ -272,7 +272,7 @@ final class ValueSurvey {
         boolean isAboutPayment =
                 column.topic.isNamed() || PAYING.matcher(heading).find();
         return lines.positive > 0
-                && meanings.sense(lines.text) == Sense.PENDING
+                && meanings.sense(lines.text) == ValueCategory.PENDING
                 && isAboutPayment
                 && !SHIPPING.matcher(heading).find();
     }
@@ -299,12 +299,12 @@ final class ValueSurvey {
 
     /** In a column about refunds, any text may mean one, and "cancelled" may mean that there was none. */
     private boolean mayBeRefund(Lines lines) {
-        if (meanings.sense(lines.text) == Sense.NOTHING) {
+        if (meanings.sense(lines.text) == ValueCategory.NOTHING) {
             return false;
         }
         return lines.whole > 0
                 || (lines.voided > 0
-                        && meanings.sense(lines.text) == Sense.BACK
+                        && meanings.sense(lines.text) == ValueCategory.BACK
                         && !REFUND.matcher(TextNormalizer.normalize(lines.text)).find());
     }
 
@@ -312,7 +312,7 @@ final class ValueSurvey {
     private Predicate<Lines> unknownKinds(Column column, List<Lines> values) {
         boolean isAnswered = meanings.covers(column.index)
                 && (column.topic != Topic.DESCRIPTIONS
-                        || values.stream().anyMatch(lines -> Sense.isKindOfEntry(lines.text)));
+                        || values.stream().anyMatch(lines -> ValueCategory.isKindOfEntry(lines.text)));
         boolean isNamed = column.topic.isNamed();
         boolean mayBeKinds = (column.topic == Topic.UNKNOWN || column.topic == Topic.DESCRIPTIONS)
                 && !column.hasMany
@@ -320,16 +320,16 @@ final class ValueSurvey {
         if (!isNamed && !mayBeKinds && !column.isStatement && !(isAnswered && column.topic == Topic.UNKNOWN)) {
             return lines -> false;
         }
-        boolean hasSales = any(values, Sense.SALE);
-        boolean hasPayments = !hasSales && !column.isStatement && any(values, Sense.PAYMENT);
+        boolean hasSales = any(values, ValueCategory.SALE);
+        boolean hasPayments = !hasSales && !column.isStatement && any(values, ValueCategory.PAYMENT);
         boolean hasKinds = isNamed
                 ? hasSales
-                        || any(values, Sense.BACK)
-                        || any(values, Sense.OTHER_ENTRY)
-                        || any(values, Sense.SALE_OR_EXPENSE)
-                        || any(values, Sense.PROGRESS)
-                        || any(values, Sense.PENDING)
-                : values.stream().anyMatch(lines -> Sense.isKindOfEntry(lines.text));
+                        || any(values, ValueCategory.BACK)
+                        || any(values, ValueCategory.OTHER_ENTRY)
+                        || any(values, ValueCategory.SALE_OR_EXPENSE)
+                        || any(values, ValueCategory.PROGRESS)
+                        || any(values, ValueCategory.PENDING)
+                : values.stream().anyMatch(lines -> ValueCategory.isKindOfEntry(lines.text));
         boolean hasKnown = hasKinds || column.isStatement;
         boolean showsSign = column.topic == Topic.KINDS
                 || (column.topic != Topic.DESCRIPTIONS && !hasPayments && goesWithSign(column.values.values()));
@@ -355,18 +355,18 @@ final class ValueSurvey {
         };
     }
 
-    private boolean any(List<Lines> values, Sense sense) {
+    private boolean any(List<Lines> values, ValueCategory sense) {
         return values.stream().anyMatch(lines -> meanings.sense(lines.text) == sense);
     }
 
     private boolean isNegativeKind(Lines lines) {
-        Sense sense = meanings.sense(lines.text);
+        ValueCategory sense = meanings.sense(lines.text);
         return lines.bareNegative > 0
                 && lines.positive == 0
-                && (sense == Sense.UNKNOWN
-                        || sense == Sense.MOVEMENT
-                        || sense == Sense.OTHER_ENTRY
-                        || sense == Sense.SALE_OR_EXPENSE);
+                && (sense == ValueCategory.UNKNOWN
+                        || sense == ValueCategory.MOVEMENT
+                        || sense == ValueCategory.OTHER_ENTRY
+                        || sense == ValueCategory.SALE_OR_EXPENSE);
     }
 
     /** Whether no value has both signs. That says nothing if each line has a value of its own. */
@@ -426,7 +426,7 @@ final class ValueSurvey {
             boolean isFew = values.size() > 1 && values.size() <= FEW_VALUES && !column.hasMany;
             boolean hasWords =
                     values.stream().allMatch(lines -> lines.text.isEmpty() || Character.isLetter(lines.text.charAt(0)));
-            boolean isUnknown = column.topic == Topic.UNKNOWN || (column.topic.isNamed() && any(values, Sense.UNKNOWN));
+            boolean isUnknown = column.topic == Topic.UNKNOWN || (column.topic.isNamed() && any(values, ValueCategory.UNKNOWN));
             if (isFew && hasWords && isUnknown && found.size() < MAX_BREAKDOWNS) {
                 List<Doubt.Choice> sums = values.stream()
                         .map(lines -> new Doubt.Choice(

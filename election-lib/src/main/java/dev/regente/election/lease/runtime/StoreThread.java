@@ -7,7 +7,7 @@ import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.protocol.ElectionMessage;
@@ -65,10 +65,10 @@ public final class StoreThread {
         }
     }
 
-    private final Membership membership;
+    private final CandidateRegistration membership;
     private final EventLoop loop;
     private final Consumer<Map<NodeId, Address>> onCandidates;
-    private final LastingThread thread;
+    private final SupervisedThread thread;
     private final LinkedBlockingQueue<Request> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
     private Supplier<Address> ownAddress;
     private volatile boolean abandoned;
@@ -96,11 +96,11 @@ public final class StoreThread {
 
     /** @param onCandidates gets the addresses of the other candidates, on the loop */
     public StoreThread(
-            String name, Membership membership, EventLoop loop, Consumer<Map<NodeId, Address>> onCandidates) {
+            String name, CandidateRegistration membership, EventLoop loop, Consumer<Map<NodeId, Address>> onCandidates) {
         this.membership = membership;
         this.loop = loop;
         this.onCandidates = onCandidates;
-        this.thread = new LastingThread(name, this::next, this::failed);
+        this.thread = new SupervisedThread(name, this::next, this::failed);
         membership.session.yieldTo(this::yieldToRequests);
     }
 
@@ -216,7 +216,7 @@ public final class StoreThread {
         return !started || thread.awaitEnd(millis);
     }
 
-    private boolean next() throws InterruptedException, RegisterException {
+    private boolean next() throws InterruptedException, RegistrationException {
         Request first = queue.poll(Math.max(0, upkeepDueNanos - NanoClock.nanos()), TimeUnit.NANOSECONDS);
         try {
             if (first != null) {
@@ -235,7 +235,7 @@ public final class StoreThread {
         return true;
     }
 
-    private void upkeep() throws RegisterException {
+    private void upkeep() throws RegistrationException {
         answerNanos = wasAsked ? answerNanos : 0;
         wasAsked = false;
         upkeepSinceNanos = NanoClock.nanos();

@@ -3,7 +3,7 @@ package dev.regente.sim.election;
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Occurrence;
@@ -104,7 +104,7 @@ final class Disturbances implements Checker {
         if (!world.isUp(node)) {
             return false; // one that is down from the start has no kernel
         }
-        if (world.kernel(node, ElectionProgram.PART) instanceof RegisterKernel candidate) {
+        if (world.kernel(node, ElectionProgram.PART) instanceof LeaseKernel candidate) {
             NodeId register = world.nodes().get(world.nodes().size() - 1);
             return isUndisturbed(node, world)
                     && candidate.whyIneligible() == null

@@ -4,7 +4,7 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.HeartbeatAck;
 import dev.regente.election.protocol.ElectionNotice;
@@ -157,7 +157,7 @@ public final class ElectionChecks implements Checker {
     /** Whether this kernel leads at this moment of its clock. */
     public static boolean isLeader(Kernel<?> kernel, long localNanos) {
         return (kernel instanceof ElectionKernel election && election.isLeader(localNanos))
-                || (kernel instanceof RegisterKernel candidate && candidate.isLeader(localNanos));
+                || (kernel instanceof LeaseKernel candidate && candidate.isLeader(localNanos));
     }
 
     /** Returns the leader that all running nodes agree on, if it holds a token and leads; else null. */
@@ -173,7 +173,7 @@ public final class ElectionChecks implements Checker {
             NodeId leader;
             if (kernel instanceof ElectionKernel election) {
                 leader = election.leader();
-            } else if (kernel instanceof RegisterKernel candidate) {
+            } else if (kernel instanceof LeaseKernel candidate) {
                 leader = candidate.leader();
             } else {
                 continue;

@@ -2,7 +2,7 @@ package dev.regente.sim.election;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.kernel.RegisterRule;
+import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.Rule;
@@ -78,7 +78,7 @@ final class LibraryRun implements SystemRun {
         return new RegisterProgram(
                 node -> ElectionSystem.settings(scenario, node),
                 cluster.ids().get(cluster.ids().size() - 1),
-                ElectionSystem.removed(cluster, RegisterRule.class),
+                ElectionSystem.removed(cluster, LeaseRule.class),
                 Nomination.BULLY);
     }
 

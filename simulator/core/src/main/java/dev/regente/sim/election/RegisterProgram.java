@@ -1,8 +1,8 @@
 package dev.regente.sim.election;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.kernel.RegisterKernel;
-import dev.regente.election.lease.kernel.RegisterRule;
+import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.lease.kernel.LeaseRule;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.sim.core.Program;
@@ -19,7 +19,7 @@ import java.util.function.Function;
  * @param nomination the algorithm that nominates candidates
  */
 public record RegisterProgram(
-        Function<NodeId, ElectionSettings> settings, NodeId register, Set<RegisterRule> removed, Nomination nomination)
+        Function<NodeId, ElectionSettings> settings, NodeId register, Set<LeaseRule> removed, Nomination nomination)
         implements Program {
 
     @Override
@@ -29,7 +29,7 @@ public record RegisterProgram(
                         ? new Part<>(ElectionProgram.PART, new RegisterNode(node))
                         : new Part<>(
                                 ElectionProgram.PART,
-                                new RegisterKernel(settings.apply(node), register, nomination.nominator(), removed)));
+                                new LeaseKernel(settings.apply(node), register, nomination.nominator(), removed)));
     }
 
     /** A candidate keeps nothing: each process is a new one. */

@@ -41,7 +41,7 @@ public final class KernelProgram implements AutoCloseable {
 
     /** Returns a kernel for a node. Its methods block, and throw {@link KernelFailure} for an error of the program. */
     public Kernel<JsonMessage> kernel(Setting setting) {
-        return new ProgramKernel(this, setting);
+        return new RemoteKernel(this, setting);
     }
 
     /** Returns why the process of this thread has ended; null if it runs, or was never started. */

@@ -3,7 +3,7 @@ package dev.regente.sim.tla;
 import dev.regente.election.kernel.Event.Started;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.Body;
 import dev.regente.election.protocol.RegisterRow;
@@ -107,7 +107,7 @@ final class RegisterRecording extends Recording {
                 access.num("highestTerm"),
                 access.num("highestVersion"),
                 roles.rec("lead").num("token"));
-        long repeated = saved.rec(RegisterKernel.LATE_ANSWERS).num("unanswered");
+        long repeated = saved.rec(LeaseKernel.LATE_ANSWERS).num("unanswered");
         long awaited = access.flag("waiting") ? access.num("request") - repeated : 0;
         receives(o, node, after, awaited != node.awaited, steps);
         acts(o, node.state, after, steps);

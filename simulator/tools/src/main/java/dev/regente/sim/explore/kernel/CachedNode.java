@@ -16,7 +16,7 @@ final class CachedNode {
 
     final Map<KernelAction, List<Outcome>> outcomes = new ConcurrentHashMap<>();
     /** The possible requests, by the state of the application. */
-    final Map<Remembered, List<KernelAction>> asks = new ConcurrentHashMap<>();
+    final Map<CheckerState, List<KernelAction>> asks = new ConcurrentHashMap<>();
 
     CachedNode(NodeState state, long hash, Object fact, boolean withinBounds) {
         this.state = state;
@@ -37,8 +37,8 @@ final class CachedNode {
             Step step,
             String choice,
             BrokenProperty violation,
-            Map<Remembered, Judged> remembered) {}
+            Map<CheckerState, Judged> remembered) {}
 
     /** The memory of the checks after a step, and the violation; null if there is none. */
-    record Judged(Remembered memory, BrokenProperty violation) {}
+    record Judged(CheckerState memory, BrokenProperty violation) {}
 }

@@ -36,7 +36,7 @@ final class InitialStates {
         SystemState state = state(
                 nodes,
                 MessagesUnderWay.none(network),
-                Remembered.of(cluster.checks().begin()));
+                CheckerState.of(cluster.checks().begin()));
         for (int node = 0; node < size; node++) {
             if (!cluster.down().contains(cluster.nodes().get(node))) {
                 state = takeDurably(state, model.startAction(state, node));
@@ -48,9 +48,9 @@ final class InitialStates {
         return (cluster.deliversStartMessages() ? deliverAll(state) : state).withNothingSpent();
     }
 
-    private SystemState state(CachedNode[] nodes, MessagesUnderWay messages, Remembered checks) {
+    private SystemState state(CachedNode[] nodes, MessagesUnderWay messages, CheckerState checks) {
         return new SystemState(
-                nodes, messages, checks, Remembered.of(cluster.application()), new byte[Bound.values().length]);
+                nodes, messages, checks, CheckerState.of(cluster.application()), new byte[Bound.values().length]);
     }
 
     private SystemState connectAll(SystemState state) {
@@ -110,6 +110,6 @@ final class InitialStates {
         List<Message> sent = snapshot.messages().stream()
                 .map(each -> model.message(each.from(), each.to(), each.message()))
                 .toList();
-        return state(nodes, MessagesUnderWay.none(network).with(sent), Remembered.of(snapshot.memory()));
+        return state(nodes, MessagesUnderWay.none(network).with(sent), CheckerState.of(snapshot.memory()));
     }
 }

@@ -262,7 +262,7 @@ public final class KernelModel implements Model<SystemState> {
         return new SystemState(later, state.messages, state.checks, state.application, spent(state, Bound.TICKS));
     }
 
-    private SystemState after(SystemState state, KernelAction action, CachedNode.Outcome outcome, Remembered memory) {
+    private SystemState after(SystemState state, KernelAction action, CachedNode.Outcome outcome, CheckerState memory) {
         boolean received = action.kind() == Step.Kind.DELIVER && network != Network.SET;
         MessagesUnderWay left =
                 received || action.kind() == Step.Kind.DROP ? state.messages.without(action.message()) : state.messages;
@@ -272,7 +272,7 @@ public final class KernelModel implements Model<SystemState> {
                 memory,
                 action.asking() == null
                         ? state.application
-                        : Remembered.of(action.asking().after()),
+                        : CheckerState.of(action.asking().after()),
                 spent(state, action.kind().bound()));
     }
 
@@ -281,13 +281,13 @@ public final class KernelModel implements Model<SystemState> {
         return bound != null && limits[bound.ordinal()] > 0 ? state.spentWith(bound.ordinal()) : state.spent();
     }
 
-    private CachedNode.Judged judge(Remembered memory, CachedNode.Outcome outcome) {
+    private CachedNode.Judged judge(CheckerState memory, CachedNode.Outcome outcome) {
         return outcome.step() == null
                 ? new CachedNode.Judged(memory, null)
                 : outcome.remembered().computeIfAbsent(memory, before -> {
                     List<BrokenProperty> broken = new ArrayList<>();
                     Object after = checks.after(before.what(), outcome.step(), broken::add);
-                    return new CachedNode.Judged(Remembered.of(after), broken.isEmpty() ? null : broken.get(0));
+                    return new CachedNode.Judged(CheckerState.of(after), broken.isEmpty() ? null : broken.get(0));
                 });
     }
 

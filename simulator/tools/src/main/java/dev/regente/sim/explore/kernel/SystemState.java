@@ -7,16 +7,16 @@ public final class SystemState {
     private final CachedNode[] nodes;
     final MessagesUnderWay messages;
     /** The memory of the checks. */
-    final Remembered checks;
+    final CheckerState checks;
     /** The state of the application. */
-    final Remembered application;
+    final CheckerState application;
     /** For each bound, the number of actions that it limits so far. */
     private final byte[] spent;
 
     final long hash;
 
     SystemState(
-            CachedNode[] nodes, MessagesUnderWay messages, Remembered checks, Remembered application, byte... spent) {
+            CachedNode[] nodes, MessagesUnderWay messages, CheckerState checks, CheckerState application, byte... spent) {
         this.nodes = nodes;
         this.messages = messages;
         this.checks = checks;

@@ -6,7 +6,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.Configuration;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.sim.algorithm.Algorithms;
@@ -55,7 +55,7 @@ final class ScenarioCluster implements ExploredCluster {
         OwnKernel.in(scenario).ifPresent(OwnKernel::requireNoStaticState);
         this.part = parts.get(0).name();
         this.confirms =
-                parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof RegisterKernel;
+                parts.get(0).kernel() instanceof ElectionKernel || parts.get(0).kernel() instanceof LeaseKernel;
         this.connected = !program.connections(first, nodes()).isEmpty();
         AtOnce atOnce = !confirms
                 ? AtOnce.STYLED
@@ -109,7 +109,7 @@ final class ScenarioCluster implements ExploredCluster {
     public boolean isWithinBounds(Kernel<?> kernel) {
         return kernel instanceof ElectionKernel election
                 ? election.record().promisedTerm() <= terms
-                : !(kernel instanceof RegisterKernel candidate) || candidate.highestTerm() <= terms;
+                : !(kernel instanceof LeaseKernel candidate) || candidate.highestTerm() <= terms;
     }
 
     @Override

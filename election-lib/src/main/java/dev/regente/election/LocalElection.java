@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** This node's part in one election, as far as it outlives a {@link Generation}. Thread-safe. */
-final class Participant {
+final class LocalElection {
     /** The name of the kernel of a single election. */
     static final String SINGLE = "election";
 
@@ -21,11 +21,11 @@ final class Participant {
     final List<Attachment<?>> attachments;
     final ElectionState state;
     /** The run in the generation that was started last. */
-    volatile @Nullable ElectionRun last;
+    volatile @Nullable ElectionDriver last;
 
     private final ElectionConfig configured;
 
-    Participant(String name, ElectionConfig config, Callbacks callbacks, List<Attachment<?>> attachments) {
+    LocalElection(String name, ElectionConfig config, Callbacks callbacks, List<Attachment<?>> attachments) {
         callbacks.checkLevel(config.safety());
         this.name = name;
         this.configured = config;
@@ -35,13 +35,13 @@ final class Participant {
     }
 
     ElectionConfig config() {
-        ElectionRun run = last;
+        ElectionDriver run = last;
         return run == null ? configured : run.config;
     }
 
     /** Returns the run in the generation that was started last, which may have ended. */
-    ElectionRun run() {
-        ElectionRun run = last;
+    ElectionDriver run() {
+        ElectionDriver run = last;
         if (run == null) {
             throw new IllegalStateException("the election was not started");
         }
@@ -50,7 +50,7 @@ final class Participant {
 
     /** Returns the advertised services of this node and of the peers that have connected. */
     Map<NodeId, Service> services() {
-        ElectionRun run = last;
+        ElectionDriver run = last;
         Map<NodeId, Service> services = new TreeMap<>(run == null ? Map.of() : run.services);
         if (callbacks.service != null) {
             services.put(config().self(), callbacks.service);

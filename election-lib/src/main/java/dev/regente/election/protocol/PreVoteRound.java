@@ -7,7 +7,7 @@ import dev.regente.election.protocol.Nominator.Confirmation;
 import java.util.TreeSet;
 
 /** Rule R9: before a campaign, a node asks the voters whether they would vote for it. A majority must say yes. */
-public final class PreCheckRound {
+public final class PreVoteRound {
     private final Confirmation confirmation;
     private final LocalNode node;
 
@@ -19,7 +19,7 @@ public final class PreCheckRound {
     private long namedTerm;
 
     /** Creates the pre-checks of one nominator. */
-    public PreCheckRound(Confirmation confirmation) {
+    public PreVoteRound(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
     }

@@ -4,11 +4,11 @@ import dev.regente.election.protocol.ElectionSettings;
 import java.util.Optional;
 
 /** Compares measured times with the settings of an election by majority, as the guarantee L1 does. */
-final class Slowness {
+final class TimingCheck {
     private static final long MILLI = 1_000_000;
     private static final long STEP_MILLIS = 100;
 
-    private Slowness() {}
+    private TimingCheck() {}
 
     /**
      * Says which times are too long, and which settings to raise; empty if the settings allow for them.

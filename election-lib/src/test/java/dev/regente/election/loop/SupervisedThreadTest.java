@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class LastingThreadTest {
+class SupervisedThreadTest {
     private static final long LIMIT_MILLIS = 300_000;
 
     /** Each failure of a step reaches the handler once, before the next step; a handler that fails is called again. */
@@ -22,7 +22,7 @@ class LastingThreadTest {
             List<String> log = new CopyOnWriteArrayList<>();
             List<Integer> left = new ArrayList<>(List.of(1, 2, 3).subList(0, stepFailures));
             List<Integer> ofHandler = new ArrayList<>();
-            LastingThread thread = new LastingThread(
+            SupervisedThread thread = new SupervisedThread(
                     "test",
                     () -> {
                         ofHandler.clear();
@@ -49,7 +49,7 @@ class LastingThreadTest {
     @EnumSource(Failures.class)
     void taskIsCalledAgainOnlyWithoutMemory(Failures kind) {
         List<Integer> left = new ArrayList<>(List.of(1, 2, 3));
-        Runnable insisting = () -> LastingThread.insist(Long.MAX_VALUE, () -> kind.whileAny(left));
+        Runnable insisting = () -> SupervisedThread.insist(Long.MAX_VALUE, () -> kind.whileAny(left));
         if (kind == Failures.NO_MEMORY) {
             insisting.run();
             assertThat(left).isEmpty();

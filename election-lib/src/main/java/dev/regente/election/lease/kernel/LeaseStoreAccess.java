@@ -16,7 +16,7 @@ import java.util.Set;
  * the row. These reads repeat the question, so the first answer to any of them, or to the write, counts, however late it is. An answer to
  * a request from before the write says nothing about that write, and is ignored.
  */
-final class RegisterAccess {
+final class LeaseStoreAccess {
     /** What an answer means. */
     enum Result {
         /** Nothing: it is outdated, or the register could not answer. */
@@ -31,7 +31,7 @@ final class RegisterAccess {
 
     private final LocalNode node;
     private final NodeId register;
-    private final Set<RegisterRule> removed;
+    private final Set<LeaseRule> removed;
 
     private RegisterRow row = RegisterRow.FIRST;
     /** Whether the register has ever answered. */
@@ -58,7 +58,7 @@ final class RegisterAccess {
     /** When that was sent. */
     private long wantedNanos;
 
-    RegisterAccess(LocalNode node, NodeId register, Set<RegisterRule> removed) {
+    LeaseStoreAccess(LocalNode node, NodeId register, Set<LeaseRule> removed) {
         this.node = node;
         this.register = register;
         this.removed = removed;
@@ -102,7 +102,7 @@ final class RegisterAccess {
 
     /** The term in which this node may lead next. */
     long nextTerm() {
-        return (removed.contains(RegisterRule.ABOVE_ALL_SEEN) ? row.term() : highestTerm) + 1;
+        return (removed.contains(LeaseRule.ABOVE_ALL_SEEN) ? row.term() : highestTerm) + 1;
     }
 
     void observeTerm(long term) {
@@ -119,7 +119,7 @@ final class RegisterAccess {
     /** Writes this node into the row, if the row is still the known one. */
     void hold(long term) {
         boolean isRenewal = isOwn() && term == row.term();
-        if (!isRenewal || !removed.contains(RegisterRule.OWN_VERSION)) {
+        if (!isRenewal || !removed.contains(LeaseRule.OWN_VERSION)) {
             highestVersion++;
         }
         want(new RegisterRow(term, node.self(), node.identity(), highestVersion));
@@ -222,8 +222,8 @@ final class RegisterAccess {
         highestVersion = state.number("highestVersion", highestVersion);
         request = state.number("request", request);
         waiting = state.flag("waiting", waiting);
-        expected = state.value("expected", expected, RegisterAccess::toValue, RegisterAccess::fromValue);
-        wanted = state.value("wanted", wanted, RegisterAccess::toValue, RegisterAccess::fromValue);
+        expected = state.value("expected", expected, LeaseStoreAccess::toValue, LeaseStoreAccess::fromValue);
+        wanted = state.value("wanted", wanted, LeaseStoreAccess::toValue, LeaseStoreAccess::fromValue);
         wantedNanos = state.number("wantedNanos", wantedNanos);
     }
 

@@ -3,8 +3,8 @@ package dev.regente.election.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.lease.runtime.Membership;
-import dev.regente.election.lease.runtime.RegisterException;
+import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.tcp.Address;
 import java.io.IOException;
 import java.time.Duration;
@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The calls of a renewal are no transaction: each test lets something happen before each of them. */
-class MembershipTest {
+class CandidateRegistrationTest {
     private static final int RENEWALS = 5;
 
     private final Store store = new Store();
@@ -28,7 +28,7 @@ class MembershipTest {
     @ParameterizedTest
     @MethodSource("calls")
     void candidateKeepsItsNumberWhenTheListIsEmptied(int call) throws Exception {
-        Membership second = joinAsSecond();
+        CandidateRegistration second = joinAsSecond();
         store.before(call, store.entries::clear);
         renew(second);
         assertThat(store.entries).containsOnlyKeys(2);
@@ -37,7 +37,7 @@ class MembershipTest {
     @ParameterizedTest
     @MethodSource("calls")
     void candidateKeepsItsNumberWhenTheListIsRestoredFromBackup(int call) throws Exception {
-        Membership second = joinAsSecond();
+        CandidateRegistration second = joinAsSecond();
         store.before(call, () -> store.entries.remove(2));
         renew(second);
         assertThat(store.entries).containsOnlyKeys(1, 2);
@@ -46,10 +46,10 @@ class MembershipTest {
     @ParameterizedTest
     @MethodSource("calls")
     void candidateYieldsToAnotherInItsPlace(int call) throws Exception {
-        Membership second = joinAsSecond();
+        CandidateRegistration second = joinAsSecond();
         Candidate other = new Candidate(2, 5, null, 0, "", store.entries.get(1).secret());
         store.before(call, () -> store.entries.put(2, other));
-        assertThatThrownBy(() -> renew(second)).isInstanceOf(RegisterException.class);
+        assertThatThrownBy(() -> renew(second)).isInstanceOf(RegistrationException.class);
         second.leave();
         assertThat(store.entries).containsEntry(2, other);
     }
@@ -59,8 +59,8 @@ class MembershipTest {
     void leaderTakesItsNumberBackFromANewcomer(int call) throws Exception {
         store.keepsKey = false;
         long identity = LeaseRecord.newIdentity(Duration.ofHours(1));
-        Membership.join(store, "shop", 1, "", false);
-        Membership second = Membership.join(store, "shop", identity, "", false);
+        CandidateRegistration.join(store, "shop", 1, "", false);
+        CandidateRegistration second = CandidateRegistration.join(store, "shop", identity, "", false);
         second.holdsLease();
         Candidate other = new Candidate(2, 5, null, 0, "", store.entries.get(1).secret());
         store.before(call, () -> store.entries.put(2, other));
@@ -71,22 +71,22 @@ class MembershipTest {
     @ParameterizedTest
     @MethodSource("calls")
     void candidateYieldsToTheKeyOfOneThatFoundTheListEmpty(int call) throws Exception {
-        Membership second = joinAsSecond();
+        CandidateRegistration second = joinAsSecond();
         store.before(call, () -> {
             store.entries.clear();
             store.entries.put(1, new Candidate(1, 5, null, 0, "", "another key"));
         });
-        assertThatThrownBy(() -> renew(second)).isInstanceOf(RegisterException.class);
+        assertThatThrownBy(() -> renew(second)).isInstanceOf(RegistrationException.class);
         second.leave();
         assertThat(store.entries).containsOnlyKeys(1);
     }
 
-    private Membership joinAsSecond() throws RegisterException {
-        Membership.join(store, "shop", 1, "", false);
-        return Membership.join(store, "shop", 2, "", false);
+    private CandidateRegistration joinAsSecond() throws RegistrationException {
+        CandidateRegistration.join(store, "shop", 1, "", false);
+        return CandidateRegistration.join(store, "shop", 2, "", false);
     }
 
-    private void renew(Membership membership) throws IOException, RegisterException {
+    private void renew(CandidateRegistration membership) throws IOException, RegistrationException {
         for (int i = 0; i < RENEWALS; i++) {
             membership.renew(() -> Address.parse("127.0.0.1:7000"), () -> {});
         }

@@ -4,7 +4,7 @@ package dev.regente.election.lease.kernel;
  * The rules of {@code docs/internals/protocol/register.md} that tests can switch off, to show what breaks without them. The public API has no
  * such switch.
  */
-public enum RegisterRule {
+public enum LeaseRule {
     /** Each row that a process writes has a version of its own, also when it only renews the lead. */
     OWN_VERSION,
     /** A term is above all terms that its candidate has seen, not only above that of the row. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * newer. But R14 lets no leader go back by more than one version, and by none if a single voter made the change: a higher term with an
  * older version shows a disk that has forgotten. A node ignores such a peer. It stops for good only on proof that its own disk is the one.
  */
-final class Lineage {
+final class MembershipHistoryCheck {
     /** What a message shows about its sender. */
     private enum Verdict {
         /** Both may belong to one cluster. */
@@ -57,7 +57,7 @@ final class Lineage {
     /** The connected peers of another history. */
     private final TreeMap<NodeId, Verdict> ignored = new TreeMap<>();
 
-    Lineage(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
+    MembershipHistoryCheck(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.TreeSet;
 
 /** R8: passes the lead from one node to another, and handles releases. The old lead ends before the new one begins. */
-final class HandOffs {
+final class LeadershipTransfers {
     static final String DRAIN = "DRAIN";
     private static final int DRAIN_TIMEOUTS = 4;
 
@@ -31,7 +31,7 @@ final class HandOffs {
     /** The voters that reported that they cannot lead. */
     private final TreeSet<NodeId> ineligible = new TreeSet<>();
 
-    HandOffs(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
+    LeadershipTransfers(LocalNode node, Voter voter, Peers peers, RoleChanges roles) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;

@@ -14,7 +14,7 @@ import java.util.TreeSet;
  * the hold-down, all the time with links in both directions to a majority that includes the leader. It never campaigns against
  * an active leader, and the leader may make it wait longer: see {@link FlapDamping}.
  */
-final class PrincipalReturn {
+final class PreferredLeaderTakeover {
     static final String HOLD_DOWN = "HOLD-DOWN";
     static final String PROBE = "PROBE";
 
@@ -26,7 +26,7 @@ final class PrincipalReturn {
     /** Whether the hold-down is over, so that this node asks for the lead after the next complete probe. */
     private boolean requestDue;
 
-    PrincipalReturn(LocalNode node, Follower follower) {
+    PreferredLeaderTakeover(LocalNode node, Follower follower) {
         this.node = node;
         this.follower = follower;
     }

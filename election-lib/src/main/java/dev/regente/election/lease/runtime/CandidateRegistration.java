@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * This process in a lease store's list of candidates. While it cannot be a candidate beside the others, it is not listed and only follows
  * their leader. Methods block for as long as the store does. Used by one thread at a time.
  */
-public final class Membership {
-    private static final Log LOG = Log.of(Membership.class);
+public final class CandidateRegistration {
+    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    private static final Log LOG = Log.of("dev.regente.election.lease.runtime.Membership");
     private static final int MOST_CANDIDATES = 64;
     private static final int INTERVALS_UNTIL_DEAD = 6;
     private static final int SECRET_BYTES = 32;
@@ -44,7 +45,7 @@ public final class Membership {
     /** Why this process is not a candidate; null if it is one. */
     volatile @Nullable String obstacle;
 
-    private Membership(LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
+    private CandidateRegistration(LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
         this.settings = settings;
         this.session = session;
         this.hasPort = settings.hasPort() && (settings.keepsKey() || hasOwnKey);
@@ -59,13 +60,13 @@ public final class Membership {
      * @param identity a {@link HolderIdentity} of this process
      * @param facts what must be equal for all candidates, and the lease
      * @param hasOwnKey whether the node has a shared key that does not come from the store
-     * @throws RegisterException if the store cannot be used
+     * @throws RegistrationException if the store cannot be used
      */
-    public static Membership join(LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
-            throws RegisterException {
+    public static CandidateRegistration join(LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
+            throws RegistrationException {
         try {
             Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, facts, "");
-            Membership membership = new Membership(store.settings(), store.open(cluster), unlisted, hasOwnKey);
+            CandidateRegistration membership = new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
                 membership.session.batch(membership::join);
             } catch (IOException e) {
@@ -76,7 +77,7 @@ public final class Membership {
             }
             return membership;
         } catch (IOException e) {
-            throw new RegisterException(
+            throw new RegistrationException(
                     "the " + store.settings().name() + " of the election cannot be used: " + e.getMessage(), e);
         }
     }
@@ -175,10 +176,10 @@ public final class Membership {
      * @param listensAt returns where it listens for them
      * @param renewals is run between two operations
      * @return the addresses of the others to connect to
-     * @throws RegisterException if another process has the place of this one, so that it must join again
+     * @throws RegistrationException if another process has the place of this one, so that it must join again
      */
     public Map<NodeId, Address> renew(Supplier<Address> listensAt, LeaseStore.Operations renewals)
-            throws IOException, RegisterException {
+            throws IOException, RegistrationException {
         String address = hasPort && settings.address() == null ? listensAt.get().toString() : settings.address();
         self = new Candidate(
                 self.number(),
@@ -199,7 +200,7 @@ public final class Membership {
         }
         // the one with the lowest number decides, if two have created a key at the same time
         if (present.stream().noneMatch(self::isSame) || !present.get(0).secret().equals(self.secret())) {
-            throw new RegisterException(
+            throw new RegistrationException(
                     "the " + settings.name() + " has another candidate in the place of " + id(), null);
         }
         Map<NodeId, Address> others = new TreeMap<>();

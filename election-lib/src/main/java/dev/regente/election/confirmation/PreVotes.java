@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * R9, the side that answers: whether this node would vote for a candidate now. Nothing durable changes. A node that got a no is
  * sent a yes, without asking again, as soon as the answer changes.
  */
-final class PreChecks {
+final class PreVotes {
     private final LocalNode node;
     private final Voter voter;
     private final Follower follower;
@@ -22,7 +22,7 @@ final class PreChecks {
 
     private record Asked(int boot, long round) {}
 
-    PreChecks(LocalNode node, Voter voter, Follower follower, Leader leader) {
+    PreVotes(LocalNode node, Voter voter, Follower follower, Leader leader) {
         this.node = node;
         this.voter = voter;
         this.follower = follower;

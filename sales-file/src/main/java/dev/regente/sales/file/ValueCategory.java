@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * What a value in a column of kinds or statuses is known to say. No sum depends on these lists: a value that they lack is one more
  * question, or is shown with its sum.
  */
-enum Sense {
+enum ValueCategory {
     /** Says that nothing happened, such as "no" or "not refunded". */
     NOTHING("|no?|nao|false|falso|[-0.,]+|r\\$ ?[0.,]+|n/?a|none|null|nenhum[a]?|ningun[ao]"
             + "|(nao|sem|not|no|sin)[ _](cancel|estorn|devol|reembols|refund|return|disput|contesta|chargeback)\\w*"),
@@ -51,11 +51,11 @@ enum Sense {
 
     private final Pattern words;
 
-    Sense(String words) {
+    ValueCategory(String words) {
         this.words = Pattern.compile(words);
     }
 
-    static Sense of(String text) {
+    static ValueCategory of(String text) {
         String plain = TextNormalizer.normalize(text);
         if (NOTHING.words.matcher(plain).matches()) {
             return NOTHING;
@@ -69,7 +69,7 @@ enum Sense {
         if (EntryKinds.isPending(text)) {
             return PENDING;
         }
-        for (Sense sense : values()) {
+        for (ValueCategory sense : values()) {
             if (sense.words.matcher(plain).matches()) {
                 return sense;
             }

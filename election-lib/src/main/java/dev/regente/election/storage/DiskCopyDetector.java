@@ -32,19 +32,20 @@ import java.util.stream.Stream;
  * <p>The file gets another name at each start and at each regular end of the node. So there are two of them after an older copy was
  * written over the directory, which changes neither inode nor times.
  */
-final class DiskMarks {
+final class DiskCopyDetector {
     private static final String PREFIX = "marks-";
     /** Names the file with the generation id, for systems that show it elsewhere. */
     static final String GENERATION_PROPERTY = "regente.generationFile";
 
-    private static final Log LOG = Log.of(DiskMarks.class);
+    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    private static final Log LOG = Log.of("dev.regente.election.storage.DiskMarks");
     private static final String FORMAT = "regente-marks 1";
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";
     private static final int MAX_BYTES = 4096;
     /** A time of change that no copy has by chance. Systems that do not know when a file was created report this instead. */
     private static final FileTime CHANGED = FileTime.fromMillis(946_684_800_000L);
 
-    private DiskMarks() {}
+    private DiskCopyDetector() {}
 
     /**
      * Compares the marks of this directory with the recorded ones, and records new ones if it was copied or has none.

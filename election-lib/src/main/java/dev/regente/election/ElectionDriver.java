@@ -9,7 +9,7 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.kernel.RegisterKernel;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
@@ -26,7 +26,7 @@ import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.Question;
+import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
 import java.util.List;
@@ -38,7 +38,7 @@ import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
 
 /** One election in one {@link Generation}: passes requests to its kernel, and the kernel's notices to the application. */
-final class ElectionRun implements KernelSetup.Listener {
+final class ElectionDriver implements KernelSetup.Listener {
     private static final Log LOG = Log.of(Election.class);
     /** How long the result of a leadership transfer waits for {@code onRevoked}. */
     private static final long REVOKED_MILLIS = 3_000;
@@ -51,7 +51,7 @@ final class ElectionRun implements KernelSetup.Listener {
     final Map<NodeId, Service> services = new ConcurrentHashMap<>();
 
     private final Generation generation;
-    private final Participant participant;
+    private final LocalElection participant;
     private final Callbacks callbacks;
     private final Kernel<ElectionMessage> kernel;
     /** The kernel, if a majority confirms leaders. */
@@ -63,7 +63,7 @@ final class ElectionRun implements KernelSetup.Listener {
     /** Answers operators; null if the members cannot change. */
     private @Nullable MemberService memberService;
 
-    ElectionRun(Generation generation, Participant participant, Store term) {
+    ElectionDriver(Generation generation, LocalElection participant, Store term) {
         this.generation = generation;
         this.participant = participant;
         this.callbacks = participant.callbacks;
@@ -73,7 +73,7 @@ final class ElectionRun implements KernelSetup.Listener {
         this.kernel = config.kernel();
         this.voter = kernel instanceof ElectionKernel confirmed ? confirmed : null;
         this.members = new ElectionMembers(this, participant.attachments);
-        String name = participant.name.isEmpty() ? Participant.SINGLE : participant.name;
+        String name = participant.name.isEmpty() ? LocalElection.SINGLE : participant.name;
         ElectionMeter meter = callbacks.metrics == Callbacks.AllMetrics.NONE
                 ? null
                 : new ElectionMeter(callbacks.metrics, config.heartbeat().toNanos());
@@ -276,7 +276,7 @@ final class ElectionRun implements KernelSetup.Listener {
     }
 
     @Override
-    public String asked(String question, Question.Asker asker) {
+    public String asked(String question, AdminRequest.Asker asker) {
         return memberService == null ? "" : memberService.answer(question, asker);
     }
 
@@ -328,7 +328,7 @@ final class ElectionRun implements KernelSetup.Listener {
     private Explanation explainKernel() {
         if (voter != null) {
             return voter.explainState(NanoClock.nanos());
-        } else if (kernel instanceof RegisterKernel candidate) {
+        } else if (kernel instanceof LeaseKernel candidate) {
             return candidate.explainState(NanoClock.nanos());
         }
         return Explanation.of("classic")

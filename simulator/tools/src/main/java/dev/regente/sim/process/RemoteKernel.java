@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * Stands for a kernel in a process. It asks the process only when it must: the kernel there is created and restored
  * just before an event, and a saved state is kept until the next one.
  */
-final class ProgramKernel implements Kernel<JsonMessage> {
+final class RemoteKernel implements Kernel<JsonMessage> {
     private final KernelProgram program;
     private final Setting setting;
     private Connection connection;
@@ -22,7 +22,7 @@ final class ProgramKernel implements Kernel<JsonMessage> {
     /** Whether the kernel in the process has yet to be given {@link #state}. */
     private boolean stale;
 
-    ProgramKernel(KernelProgram program, Setting setting) {
+    RemoteKernel(KernelProgram program, Setting setting) {
         this.program = program;
         this.setting = setting;
     }

@@ -7,7 +7,7 @@ import dev.regente.election.protocol.LocalNode;
 import java.util.Set;
 
 /** The lead of a node that holds the row of a register: each write of the row gives it one lease. */
-final class RegisterLead {
+final class HeldLease {
     static final String HEARTBEAT = "HEARTBEAT";
     static final String RENEWAL = "RENEWAL";
     static final String LEAD_END = "LEAD-END";
@@ -15,7 +15,7 @@ final class RegisterLead {
 
     private final LocalNode node;
     private final long renewalNanos;
-    private final Set<RegisterRule> removed;
+    private final Set<LeaseRule> removed;
 
     /** The token that this node holds, 0 if none. */
     private long token;
@@ -24,7 +24,7 @@ final class RegisterLead {
 
     private long endNanos;
 
-    RegisterLead(LocalNode node, long renewalNanos, Set<RegisterRule> removed) {
+    HeldLease(LocalNode node, long renewalNanos, Set<LeaseRule> removed) {
         this.node = node;
         this.renewalNanos = renewalNanos;
         this.removed = removed;
@@ -47,7 +47,7 @@ final class RegisterLead {
     }
 
     private long leaseNanos() {
-        boolean isShorter = node.settings().leased() && !removed.contains(RegisterRule.DRIFT_OFF_THE_LEASE);
+        boolean isShorter = node.settings().leased() && !removed.contains(LeaseRule.DRIFT_OFF_THE_LEASE);
         return isShorter ? node.settings().leadNanos() : node.settings().times().leaseNanos();
     }
 
@@ -59,8 +59,8 @@ final class RegisterLead {
      */
     boolean extend(long term, long sentNanos) {
         boolean isNew = term != token;
-        boolean hasEnded = isNew && term <= newestToken && !removed.contains(RegisterRule.ENDED_LEAD_STAYS_ENDED);
-        long until = (removed.contains(RegisterRule.LEASE_FROM_SEND) ? node.now() : sentNanos) + leaseNanos();
+        boolean hasEnded = isNew && term <= newestToken && !removed.contains(LeaseRule.ENDED_LEAD_STAYS_ENDED);
+        long until = (removed.contains(LeaseRule.LEASE_FROM_SEND) ? node.now() : sentNanos) + leaseNanos();
         long left = until - node.now();
         if (hasEnded || left <= 0) {
             return false;

@@ -37,7 +37,7 @@ import java.util.function.Function;
  * <p>The register is a participant like a node: it gets messages and answers, late or never. The other candidates are those that have
  * connected. Their heartbeats show a dead leader within milliseconds; a node that hears none reads the row from time to time.
  */
-public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
+public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
     /** The id under which a server's kernels send messages to the lease store. No candidate has it. */
     public static final NodeId STORE = NodeId.of(Integer.MAX_VALUE);
 
@@ -47,10 +47,10 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
     private final String storeName;
-    private final RegisterRoles roles;
+    private final LeaseStateMachine roles;
     private final LocalNode node;
-    private final RegisterAccess access;
-    private final RegisterLead lead;
+    private final LeaseStoreAccess access;
+    private final HeldLease lead;
     private final Follower follower;
 
     /** The other candidates that have said that they cannot lead now. */
@@ -65,26 +65,26 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
      * @param storeName what explanations call the {@link #STORE}
      * @param renewalNanos the time between two renewals; a third of the lease if that is shorter
      */
-    public RegisterKernel(
+    public LeaseKernel(
             ElectionSettings settings,
             String storeName,
             long renewalNanos,
             Function<Nominator.Confirmation, Nominator> algorithm) {
         this(
                 storeName,
-                new RegisterRoles(settings, STORE, algorithm, HolderIdentity::leaseNanos, renewalNanos, Set.of()));
+                new LeaseStateMachine(settings, STORE, algorithm, HolderIdentity::leaseNanos, renewalNanos, Set.of()));
     }
 
     /** Creates a simulated candidate among others with the same lease. Tests remove rules to show what each is for. */
-    public RegisterKernel(
+    public LeaseKernel(
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
-            Set<RegisterRule> withoutRules) {
-        this("database", new RegisterRoles(settings, register, algorithm, identity -> 0, Long.MAX_VALUE, withoutRules));
+            Set<LeaseRule> withoutRules) {
+        this("database", new LeaseStateMachine(settings, register, algorithm, identity -> 0, Long.MAX_VALUE, withoutRules));
     }
 
-    RegisterKernel(String storeName, RegisterRoles roles) {
+    LeaseKernel(String storeName, LeaseStateMachine roles) {
         this.storeName = storeName;
         this.roles = roles;
         node = roles.node;
@@ -222,19 +222,19 @@ public final class RegisterKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void timerFired(String timer, Host<ElectionMessage> host) {
         switch (timer) {
-            case RegisterRoles.ANSWER -> {
+            case LeaseStateMachine.ANSWER -> {
                 node.explain("register-silent");
                 roles.readRow();
             }
-            case RegisterRoles.LOOK -> roles.look();
-            case RegisterRoles.TAKE -> roles.takeRowInTime();
-            case RegisterRoles.RETRY -> roles.startNomination();
+            case LeaseStateMachine.LOOK -> roles.look();
+            case LeaseStateMachine.TAKE -> roles.takeRowInTime();
+            case LeaseStateMachine.RETRY -> roles.startNomination();
             case STEP_DOWN_END -> roles.setSteppedDown(false);
             case Follower.LEADER_SILENT -> roles.suspectLeader("silent");
-            case RegisterLead.HEARTBEAT -> roles.sendHeartbeats();
-            case RegisterLead.RENEWAL -> roles.writeRow();
-            case RegisterLead.AT_RISK -> lead.warnOfEnd();
-            case RegisterLead.LEAD_END -> roles.endLead(Reason.QUORUM_LOST);
+            case HeldLease.HEARTBEAT -> roles.sendHeartbeats();
+            case HeldLease.RENEWAL -> roles.writeRow();
+            case HeldLease.AT_RISK -> lead.warnOfEnd();
+            case HeldLease.LEAD_END -> roles.endLead(Reason.QUORUM_LOST);
             default -> roles.nominator.timerFired(timer);
         }
     }

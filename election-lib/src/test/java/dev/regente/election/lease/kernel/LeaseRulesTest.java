@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * The rules of {@code docs/internals/protocol/register.md} on the kernel of node 3. The lease is 500 ms, and the leader's own part of it 489 ms.
  * The process of node n has the identity n.
  */
-class RegisterRulesTest {
+class LeaseRulesTest {
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N3 = NodeId.of(3);
     private static final int REGISTER = 64;
@@ -45,12 +45,12 @@ class RegisterRulesTest {
             ElectionSettings.of(N3, Roster.of(3), SafetyLevel.LEASED).leadNanos();
 
     private final RecordedEffects effects = new RecordedEffects();
-    private RegisterKernel kernel = started(SafetyLevel.LEASED);
+    private LeaseKernel kernel = started(SafetyLevel.LEASED);
     private long request = 1;
 
-    private RegisterKernel started(SafetyLevel level) {
+    private LeaseKernel started(SafetyLevel level) {
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
-        RegisterKernel started = new RegisterKernel(
+        LeaseKernel started = new LeaseKernel(
                 ElectionSettings.of(N3, alone, level), NodeId.of(REGISTER), BullyNominator::new, Set.of());
         started.on(new Event.Started<>(Restored.NOTHING, 3), effects);
         return started;
@@ -231,7 +231,7 @@ class RegisterRulesTest {
     void storeMayAskForEarlierRenewals(long intervalMillis, long renewalMillis) {
         clear();
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
-        kernel = new RegisterKernel(
+        kernel = new LeaseKernel(
                 ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
                 "API server",
                 intervalMillis * 1_000_000,
@@ -275,9 +275,9 @@ class RegisterRulesTest {
     void waitIsTheLeaseOfTheHolderIfTheRowTellsIt(long holdersMillis, long waitMillis) {
         clear();
         Roster alone = new Roster(List.of(new Roster.Member(N3, Roster.Role.VOTER, 0)));
-        kernel = new RegisterKernel(
+        kernel = new LeaseKernel(
                 "database",
-                new RegisterRoles(
+                new LeaseStateMachine(
                         ElectionSettings.of(N3, alone, SafetyLevel.LEASED),
                         NodeId.of(REGISTER),
                         BullyNominator::new,

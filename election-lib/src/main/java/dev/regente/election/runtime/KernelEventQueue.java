@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
  * Lets the kernels of a node handle one event at a time: an event that a kernel causes waits until that kernel has returned. Used on
  * the event loop only.
  */
-final class Turns {
+final class KernelEventQueue {
     private final EventLoop loop;
     private final Runnable checkClocks;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
@@ -17,7 +17,7 @@ final class Turns {
     private boolean clockFrozen;
 
     /** @param checkClocks called before each event, unless the clock is frozen */
-    Turns(EventLoop loop, Runnable checkClocks) {
+    KernelEventQueue(EventLoop loop, Runnable checkClocks) {
         this.loop = loop;
         this.checkClocks = checkClocks;
     }

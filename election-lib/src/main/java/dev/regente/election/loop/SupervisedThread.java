@@ -10,8 +10,9 @@ import java.util.function.Consumer;
  * fail too, mostly because there is still no memory; it is then called again until it returns. So it must be able to continue what
  * an earlier call has begun. This class allocates nothing after its creation.
  */
-public final class LastingThread {
-    private static final Log LOG = Log.of(LastingThread.class);
+public final class SupervisedThread {
+    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    private static final Log LOG = Log.of("dev.regente.election.loop.LastingThread");
     private static final long PAUSE_NANOS = 10_000_000L;
     /** With the pause after each, a line a minute. */
     private static final int FAILURES_PER_LINE = 6_000;
@@ -38,7 +39,7 @@ public final class LastingThread {
      *
      * @param onFailure gets what a step has thrown, on this thread, before the next step
      */
-    public LastingThread(String name, Step step, Consumer<Throwable> onFailure) {
+    public SupervisedThread(String name, Step step, Consumer<Throwable> onFailure) {
         this.step = step;
         this.onFailure = onFailure;
         this.thread = new Marked(this::run, name);

@@ -1,6 +1,6 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.LastingThread;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
@@ -9,8 +9,9 @@ import java.util.concurrent.locks.LockSupport;
  * Ends a node: gracefully, after a broken invariant, or after a failure such as a full heap. Used on the event loop only. Each method
  * may fail for lack of memory, and continues its work when it is called again.
  */
-final class NodeEnd {
-    private static final Log LOG = Log.of(NodeEnd.class);
+final class NodeShutdown {
+    /** Has the name that earlier releases gave it, because operators configure loggers by name. */
+    private static final Log LOG = Log.of("dev.regente.election.runtime.NodeEnd");
 
     /** A node that has failed is closed, and another one started, when there was this much free memory several times in a row. */
     private static final int MEMORY_PROBE_BYTES = 512 * 1024;
@@ -35,7 +36,7 @@ final class NodeEnd {
     private boolean hasWarnedOfDisk;
 
     /** @param onEnded called when the stores are closed */
-    NodeEnd(String logName, NodeLoop.Owner owner, RunningNode node, Runnable onEnded) {
+    NodeShutdown(String logName, NodeLoop.Owner owner, RunningNode node, Runnable onEnded) {
         this.logName = logName;
         this.owner = owner;
         this.node = node;
@@ -85,7 +86,7 @@ final class NodeEnd {
     private void report() {
         if (reason != null && !isReported) {
             owner.stopped(reason, failure != null);
-            LastingThread.log(() -> LOG.error("{} stops: {}", logName, reason, failure));
+            SupervisedThread.log(() -> LOG.error("{} stops: {}", logName, reason, failure));
             isReported = true;
         }
     }

@@ -3,10 +3,10 @@ package dev.regente.election.lease.runtime;
 import org.jspecify.annotations.Nullable;
 
 /** Thrown if a node cannot become a candidate. The same attempt may succeed later. */
-public final class RegisterException extends Exception {
+public final class RegistrationException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    RegisterException(String message, @Nullable Throwable cause) {
+    RegistrationException(String message, @Nullable Throwable cause) {
         super(message, cause);
     }
 }

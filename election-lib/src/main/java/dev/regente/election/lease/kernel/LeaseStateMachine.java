@@ -24,7 +24,7 @@ import java.util.function.LongUnaryOperator;
  * The roles of a candidate of a register: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
  * register answers, when another candidate is heard or suspected, and when the nominator says so.
  */
-final class RegisterRoles implements Nominator.Confirmation {
+final class LeaseStateMachine implements Nominator.Confirmation {
     /** The register has not answered yet: the node asks again, in case the request or the answer was lost. */
     static final String ANSWER = "REGISTER-ANSWER";
     /** Reads the row, unless a heartbeat has shown that its holder lives. */
@@ -35,14 +35,14 @@ final class RegisterRoles implements Nominator.Confirmation {
     static final String RETRY = "RETRY";
 
     final LocalNode node;
-    final RegisterAccess access;
-    final RegisterLead lead;
+    final LeaseStoreAccess access;
+    final HeldLease lead;
     final Follower follower;
     final Nominator nominator;
     /** Returns the lease of an identity in nanoseconds, or 0 if it is that of this node. */
     private final LongUnaryOperator holderLease;
 
-    private final Set<RegisterRule> removed = EnumSet.noneOf(RegisterRule.class);
+    private final Set<LeaseRule> removed = EnumSet.noneOf(LeaseRule.class);
 
     /** Whether this node tries to take the row. */
     private boolean campaigning;
@@ -56,18 +56,18 @@ final class RegisterRoles implements Nominator.Confirmation {
 
     private boolean steppedDown;
 
-    RegisterRoles(
+    LeaseStateMachine(
             ElectionSettings settings,
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             LongUnaryOperator holderLease,
             long renewalNanos,
-            Set<RegisterRule> withoutRules) {
+            Set<LeaseRule> withoutRules) {
         this.holderLease = holderLease;
         removed.addAll(withoutRules);
         node = new LocalNode(settings, Set.of());
-        access = new RegisterAccess(node, register, removed);
-        lead = new RegisterLead(node, renewalNanos, removed);
+        access = new LeaseStoreAccess(node, register, removed);
+        lead = new HeldLease(node, renewalNanos, removed);
         follower = new Follower(node);
         nominator = algorithm.apply(this);
     }
@@ -116,12 +116,12 @@ final class RegisterRoles implements Nominator.Confirmation {
         if (lead.holdsToken() && !lead.isLeader(node.now())) {
             return; // the application may have seen that the lead is over. The timer of its end is due
         }
-        RegisterAccess.Result result = access.answered(answer);
-        if (result == RegisterAccess.Result.IGNORED) {
+        LeaseStoreAccess.Result result = access.answered(answer);
+        if (result == LeaseStoreAccess.Result.IGNORED) {
             return; // the timer ANSWER runs on
         }
         node.stopTimer(ANSWER);
-        boolean isWritten = result == RegisterAccess.Result.WRITTEN;
+        boolean isWritten = result == LeaseStoreAccess.Result.WRITTEN;
         if (access.isOwn()) {
             boolean wantsLead = lead.holdsToken() || campaigning;
             boolean mayLead = wantsLead || whyIneligible() == null;
@@ -135,7 +135,7 @@ final class RegisterRoles implements Nominator.Confirmation {
         } else if (lead.holdsToken()) {
             endLead(Reason.SUPERSEDED);
             followRow();
-        } else if (campaigning && (result == RegisterAccess.Result.READ || barredNanos() == 0)) {
+        } else if (campaigning && (result == LeaseStoreAccess.Result.READ || barredNanos() == 0)) {
             takeRowInTime();
         } else if (!isWritten) {
             if (campaigning) {
@@ -187,7 +187,7 @@ final class RegisterRoles implements Nominator.Confirmation {
 
     void sendHeartbeats() {
         node.connectedPeers().forEach(peer -> node.send(peer, new HoldsRow(access.row(), node.now())));
-        node.startTimer(RegisterLead.HEARTBEAT, node.settings().heartbeatNanos());
+        node.startTimer(HeldLease.HEARTBEAT, node.settings().heartbeatNanos());
     }
 
     void handleHeartbeat(NodeId from, int boot, HoldsRow held) {
@@ -271,12 +271,12 @@ final class RegisterRoles implements Nominator.Confirmation {
     private long barredNanos() {
         RegisterRow row = access.row();
         boolean isOver = row.identity() == overIdentity
-                && (row.term() <= overTerm || removed.contains(RegisterRule.EXACT_RELEASE));
+                && (row.term() <= overTerm || removed.contains(LeaseRule.EXACT_RELEASE));
         boolean mayBeHeld = row.holder() != null
                 || (row.isHolderUnknown()
                         && node.settings().leased()
-                        && !removed.contains(RegisterRule.UNKNOWN_IS_HELD));
-        return !mayBeHeld || access.isOwn() || isOver || removed.contains(RegisterRule.WHOLE_WAIT)
+                        && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
+        return !mayBeHeld || access.isOwn() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
                 ? 0
                 : Math.max(0, leaseNanosOf(row) - access.unchangedNanos());
     }
@@ -320,7 +320,7 @@ final class RegisterRoles implements Nominator.Confirmation {
     void resign(Reason reason, NodeId target) {
         endCampaign();
         boolean hasLed = lead.holdsToken();
-        if (hasLed && !removed.contains(RegisterRule.END_BEFORE_RELEASE)) {
+        if (hasLed && !removed.contains(LeaseRule.END_BEFORE_RELEASE)) {
             endLead(reason);
         }
         releaseRow(hasLed, target);

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Asks a node of a cluster a question, over a connection that is authenticated like those between nodes. */
-public final class Question implements Mesh.Listener, EventLoop.Owner {
+public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     /** The number under which questions are asked. No node has it. */
     public static final NodeId ASKER = NodeId.of(Integer.MAX_VALUE - 1);
 
@@ -36,7 +36,7 @@ public final class Question implements Mesh.Listener, EventLoop.Owner {
     private final String text;
     private final CompletableFuture<String> answer = new CompletableFuture<>();
 
-    private Question(String text) {
+    private AdminRequest(String text) {
         this.text = text;
     }
 
@@ -47,7 +47,7 @@ public final class Question implements Mesh.Listener, EventLoop.Owner {
      * @throws MeshException if there is none; the message says why
      */
     public static String ask(MeshConfig config, String text) throws MeshException, InterruptedException {
-        Question question = new Question(text);
+        AdminRequest question = new AdminRequest(text);
         try {
             EventLoop loop = new EventLoop("regente-question", question);
             try {

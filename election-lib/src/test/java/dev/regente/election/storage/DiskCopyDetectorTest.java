@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests that a copied data directory is recognised, and one that was only moved or restarted is not. */
-class DiskMarksTest {
+class DiskCopyDetectorTest {
     @TempDir
     Path parent;
 
@@ -26,12 +26,12 @@ class DiskMarksTest {
     void showGeneration() throws IOException {
         generation = parent.resolve("generation");
         Files.writeString(generation, "first");
-        System.setProperty(DiskMarks.GENERATION_PROPERTY, generation.toString());
+        System.setProperty(DiskCopyDetector.GENERATION_PROPERTY, generation.toString());
     }
 
     @AfterEach
     void hideGeneration() {
-        System.clearProperty(DiskMarks.GENERATION_PROPERTY);
+        System.clearProperty(DiskCopyDetector.GENERATION_PROPERTY);
     }
 
     /** Opens the directory as a node does, and returns the copy that its stores report. */
@@ -79,7 +79,7 @@ class DiskMarksTest {
     }
 
     private Path marksOf(String name) throws IOException {
-        List<Path> files = DiskMarks.find(parent.resolve(name));
+        List<Path> files = DiskCopyDetector.find(parent.resolve(name));
         assertThat(files).hasSize(1);
         return files.get(0);
     }
