@@ -104,6 +104,11 @@
           <artifactId>test-kit</artifactId>
           <scope>test</scope>
         </dependency>
+        <dependency>
+          <groupId>dev.regente</groupId>
+          <artifactId>test-support</artifactId>
+          <scope>test</scope>
+        </dependency>
       </dependencies>
     </profile>
   </profiles>

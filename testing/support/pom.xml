@@ -11,7 +11,7 @@
   </parent>
 
   <artifactId>test-support</artifactId>
-  <name>Regente installed programs for tests</name>
+  <name>Regente support for tests</name>
   <description>Only tests use it; it is not published</description>
 
   <dependencies>

@@ -386,12 +386,15 @@ class ArchitectureTest {
                 .check(main);
     }
 
-    /** A client may wait before it repeats a request: nothing else runs on that thread. */
+    /** A client may wait before it repeats a request: nothing else runs on that thread. Tests may wait too. */
     @Test
     void onlyClientsSleep() {
         noClasses()
                 .that(DescribedPredicate.not(resideInAnyPackage(
-                        "dev.regente.sales.client..", "dev.regente.examples.kit.client..", "dev.regente.cli.demo..")))
+                        "dev.regente.sales.client..",
+                        "dev.regente.examples.kit.client..",
+                        "dev.regente.cli.demo..",
+                        "dev.regente.support")))
                 .should()
                 .accessTargetWhere(isSleep())
                 .check(main);
@@ -412,6 +415,9 @@ class ArchitectureTest {
                 .dependOnClassesThat(
                         DescribedPredicate.describe("are tests", (JavaClass type) -> tests.contain(type.getName()))
                                 .and(sleeping))
+                .orShould()
+                .dependOnClassesThat()
+                .haveFullyQualifiedName("dev.regente.support.Await")
                 .check(tests);
     }
 

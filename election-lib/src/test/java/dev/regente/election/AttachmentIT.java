@@ -1,6 +1,7 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -211,7 +212,7 @@ class AttachmentIT {
                 .listener(notice -> calls.add("listener " + notice));
         try (Election alone =
                 nodeBuilder(1, LoopbackPorts.peers(1)).attach(counter).build().start()) {
-            await(alone, Election::isLeader);
+            awaitState(alone, Election::isLeader);
             long token = alone.lead().orElseThrow().token();
             counter.request(new Raise());
             await(() -> calls.contains("tap " + new Counted(1, token)), () -> "one");
@@ -243,7 +244,7 @@ class AttachmentIT {
             held.await();
             assertThat(alone.explain()).hasToString("does-not-answer");
             release.countDown();
-            await(alone, Election::isLeader);
+            awaitState(alone, Election::isLeader);
             Thread.currentThread().interrupt();
             assertThat(alone.explain().key()).isEqualTo("leads");
             assertThat(Thread.interrupted()).isTrue();

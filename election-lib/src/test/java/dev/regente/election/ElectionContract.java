@@ -1,5 +1,8 @@
 package dev.regente.election;
 
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.InetAddress;
@@ -55,24 +58,24 @@ public abstract class ElectionContract {
     @Test
     void instancesNeedOnlyTheDatabase() throws Exception {
         Election first = start(builder());
-        Await.await(first, Election::isLeader);
+        awaitState(first, Election::isLeader);
         Election second = start(builder());
         assertThat(first.config().self()).hasToString("n1");
         assertThat(second.config().self()).hasToString("n2");
-        Await.await(
+        awaitState(
                 second,
                 it -> it.leadership().leader().equals(Optional.of(first.config().self())));
-        Await.awaitExplanation(second, "n1=connected");
+        awaitExplanation(second, "n1=connected");
         long token = first.lead().orElseThrow().token();
 
         first.close();
-        Await.await(second, Election::isLeader);
+        awaitState(second, Election::isLeader);
         assertThat(second.lead().orElseThrow().token()).isGreaterThan(token);
 
         // the number is free again
         Election third = start(builder());
         assertThat(third.config().self()).hasToString("n1");
-        Await.await(third, it -> it.leadership()
+        awaitState(third, it -> it.leadership()
                 .leader()
                 .equals(Optional.of(second.config().self())));
     }
@@ -81,19 +84,19 @@ public abstract class ElectionContract {
     @Test
     void isolatedCandidatesHaveOneLeader() throws Exception {
         Election first = start(builder().lease(Duration.ofSeconds(2)));
-        Await.await(first, Election::isLeader);
+        awaitState(first, Election::isLeader);
         Election second = start(builder().lease(Duration.ofSeconds(2)));
-        Await.awaitExplanation(second, "n1=connected");
+        awaitExplanation(second, "n1=connected");
         first.control().isolate(true);
         second.control().isolate(true);
-        Await.awaitExplanation(second, "only the database shows a failed leader");
+        awaitExplanation(second, "only the database shows a failed leader");
         long token = first.lead().orElseThrow().token();
         Thread.sleep(6_000);
         assertThat(first.lead().orElseThrow().token()).isEqualTo(token);
         assertThat(second.isLeader()).isFalse();
 
         first.close();
-        Await.await(second, Election::isLeader);
+        awaitState(second, Election::isLeader);
         assertThat(second.lead().orElseThrow().token()).isGreaterThan(token);
     }
 
@@ -101,13 +104,13 @@ public abstract class ElectionContract {
     @Test
     void leadEndsWithTheDatabaseAndComesBackWithIt() throws Exception {
         Election only = start(builder().lease(Duration.ofMillis(600)));
-        Await.await(only, Election::isLeader);
+        awaitState(only, Election::isLeader);
         long token = only.lead().orElseThrow().token();
         for (TestDatabase.Trouble trouble : TestDatabase.Trouble.ENDING_LEADS) {
             database.begin(trouble);
-            Await.await(only, it -> !it.isLeader());
+            awaitState(only, it -> !it.isLeader());
             database.end();
-            Await.await(only, Election::isLeader);
+            awaitState(only, Election::isLeader);
             assertThat(only.lead().orElseThrow().token()).as(trouble.toString()).isGreaterThan(token);
             token = only.lead().orElseThrow().token();
         }
@@ -118,7 +121,7 @@ public abstract class ElectionContract {
     @Test
     void lostAnswersEndNoLead() throws Exception {
         Election only = start(builder());
-        Await.await(only, Election::isLeader);
+        awaitState(only, Election::isLeader);
         long token = only.lead().orElseThrow().token();
         database.begin(TestDatabase.Trouble.ANSWERS_LOST);
         Thread.sleep(8_000);
@@ -129,9 +132,9 @@ public abstract class ElectionContract {
     @Test
     void restNeedsOnlyTheRenewals() throws Exception {
         Election first = start(builder().lease(Duration.ofMillis(900)));
-        Await.await(first, Election::isLeader);
+        awaitState(first, Election::isLeader);
         Election second = start(builder().lease(Duration.ofMillis(900)));
-        Await.awaitExplanation(second, "follows");
+        awaitExplanation(second, "follows");
         Thread.sleep(1_000);
         int before = database.statements();
         long began = System.nanoTime();
@@ -152,12 +155,12 @@ public abstract class ElectionContract {
                 node.election("duty" + duty).spread().open();
             }
         }
-        Await.await(() -> nodes.get(1).elections().stream()
+        await(() -> nodes.get(1).elections().stream()
                 .allMatch(it -> it.leadership().leader().isPresent()));
         assertThat(nodes.get(0).config().self())
                 .isNotEqualTo(nodes.get(1).config().self());
         nodes.get(0).close();
-        Await.await(() -> nodes.get(1).elections().stream().allMatch(Election::isLeader));
+        await(() -> nodes.get(1).elections().stream().allMatch(Election::isLeader));
     }
 
     private JdbcRegister quick() {
@@ -173,15 +176,15 @@ public abstract class ElectionContract {
     void candidateWithOtherSettingsFollowsUntilTheOthersHaveStopped() throws Exception {
         JdbcRegister register = JdbcRegister.of(database.source());
         Election old = start(builder().register(register));
-        Await.await(old, Election::isLeader);
+        awaitState(old, Election::isLeader);
         Election next = start(builder().register(register).safety(Safety.TOKENS));
         assertThat(next.explain().toString()).contains("n1", "safety leased", "safety tokens");
-        Await.await(
+        awaitState(
                 next,
                 it -> it.leadership().leader().equals(Optional.of(old.config().self())));
         assertThat(database.count("SELECT COUNT(*) FROM regente_candidates")).isEqualTo(1);
         old.close();
-        Await.await(next, Election::isLeader);
+        awaitState(next, Election::isLeader);
     }
 
     /** The old leader is cut off from everything, and its row among the candidates is gone. */
@@ -189,7 +192,7 @@ public abstract class ElectionContract {
     void instanceWithShorterLeaseWaitsForThatOfTheHolder() throws Exception {
         TestDatabase ofOld = new TestDatabase(url());
         Election old = start(builder().register(JdbcRegister.of(ofOld.source())).lease(Duration.ofSeconds(2)));
-        Await.await(old, Election::isLeader);
+        awaitState(old, Election::isLeader);
         List<Boolean> oldStillLeads = new CopyOnWriteArrayList<>();
         Election next = builder()
                 .lease(Duration.ofMillis(600))
@@ -197,13 +200,13 @@ public abstract class ElectionContract {
                 .build();
         opened.add(next);
         next.start();
-        Await.awaitExplanation(next, "n1=connected");
+        awaitExplanation(next, "n1=connected");
         assertThat(next.explain().toString()).doesNotContain("waits");
 
         ofOld.begin(TestDatabase.Trouble.DOWN);
         old.control().isolate(true);
         database.execute("DELETE FROM regente_candidates WHERE candidate = 1");
-        Await.await(() -> !oldStillLeads.isEmpty());
+        await(() -> !oldStillLeads.isEmpty());
         assertThat(oldStillLeads).containsOnly(false);
     }
 
@@ -212,7 +215,7 @@ public abstract class ElectionContract {
     void otherLeaseWaitsOnlyBesideRelease03() throws Exception {
         listRelease03(Duration.ofSeconds(3));
         try (Election same = start(builder())) {
-            Await.await(same, Election::isLeader);
+            awaitState(same, Election::isLeader);
             assertThat(database.count("SELECT COUNT(DISTINCT settings) FROM regente_candidates"))
                     .isEqualTo(1);
         }
@@ -220,10 +223,10 @@ public abstract class ElectionContract {
         assertThat(other.explain().toString()).contains("n1", "lease 3000 ms", "lease 9000 ms");
         // it has found the row free, and tried to take it
         int before = database.statements();
-        Await.await(() -> database.statements() > before + 3);
+        await(() -> database.statements() > before + 3);
         assertThat(other.isLeader()).isFalse();
         database.execute("DELETE FROM regente_candidates");
-        Await.await(other, Election::isLeader);
+        awaitState(other, Election::isLeader);
     }
 
     @Test
@@ -231,7 +234,7 @@ public abstract class ElectionContract {
         listRelease03(Duration.ofSeconds(1));
         long began = System.nanoTime();
         Election next = start(builder().register(quick()));
-        Await.await(next, Election::isLeader);
+        awaitState(next, Election::isLeader);
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThan(Duration.ofSeconds(1));
     }
 
@@ -242,16 +245,16 @@ public abstract class ElectionContract {
                     .register(JdbcRegister.of(database.source()).withoutPort())
                     .bind("127.0.0.1:" + taken.getLocalPort());
             Election first = start(closed);
-            Await.await(first, Election::isLeader);
+            awaitState(first, Election::isLeader);
             Election second = start(builder());
-            Await.await(second, it -> it.leadership()
+            awaitState(second, it -> it.leadership()
                     .leader()
                     .equals(Optional.of(first.config().self())));
             assertThat(database.count(
                             "SELECT COUNT(*) FROM regente_candidates WHERE candidate = 1 AND address IS NULL"))
                     .isEqualTo(1);
             first.close();
-            Await.await(second, Election::isLeader);
+            awaitState(second, Election::isLeader);
         }
     }
 
@@ -263,10 +266,10 @@ public abstract class ElectionContract {
         }
         Election living = start(builder().register(quick()));
         assertThat(living.config().self()).hasToString("n4");
-        Await.await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
+        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates") == 1);
         // the tables are emptied by mistake, or restored from an old backup: the candidate comes back
         database.execute("DELETE FROM regente_candidates");
-        Await.await(() -> database.count("SELECT COUNT(*) FROM regente_candidates WHERE candidate = 4") == 1);
+        await(() -> database.count("SELECT COUNT(*) FROM regente_candidates WHERE candidate = 4") == 1);
     }
 
     @Test
@@ -275,8 +278,8 @@ public abstract class ElectionContract {
         Election election =
                 start(builder().register(JdbcRegister.of(database.source()).withInterval(Duration.ofSeconds(1))));
         database.execute("UPDATE regente_candidates SET candidate_identity = 5");
-        Await.await(election, it -> it.config().self().number() == 2);
-        Await.await(election, Election::isLeader);
+        awaitState(election, it -> it.config().self().number() == 2);
+        awaitState(election, Election::isLeader);
         assertThat(election.leadership().leader()).contains(election.config().self());
     }
 }

@@ -1,8 +1,9 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitExplanation;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -164,7 +165,7 @@ class ElectionIT {
         awaitAgreement(2, 3);
         Preemption policy = Preemption.afterStable(Duration.ofMillis(350));
         nodes.put(1, nodeBuilder(1).priority(10).preemption(policy).build().start());
-        await(nodes.get(1), Election::isLeader);
+        awaitState(nodes.get(1), Election::isLeader);
         assertThat(awaitAgreement(1, 2, 3)).isEqualTo(1);
     }
 
@@ -210,7 +211,7 @@ class ElectionIT {
                 .isEqualTo("does-not-lead");
         HandOffResult done = handOffAfterFirstAnswer(nodes.get(leader), target);
         assertThat(done).isEqualTo(new HandOffResult(true, NodeId.of(target), done.reason()));
-        await(nodes.get(target), Election::isLeader);
+        awaitState(nodes.get(target), Election::isLeader);
         await(() -> calls.get(leader).size() == 2, () -> "the old leader was told " + calls.get(leader));
         assertThat(calls.get(leader).get(1)).endsWith("HANDED_OFF");
         nodes.get(other).close();
@@ -302,7 +303,7 @@ class ElectionIT {
         start(2);
         await(() -> failed.size() == 2, () -> "n3 was told " + failed);
         assertThat(failed.get(1)).endsWith(" STEPPED_DOWN");
-        await(nodes.get(2), Election::isLeader);
+        awaitState(nodes.get(2), Election::isLeader);
         assertThat(nodes.get(3).explain().toString())
                 .contains("onElectedFailed=java.lang.IllegalStateException: cannot open the queue");
         assertThat(counters.callbackFailures()).containsExactly(Map.entry("onElected", 1L));
@@ -336,7 +337,7 @@ class ElectionIT {
                         .start());
         start(1);
         start(2);
-        await(nodes.get(3), Election::isLeader);
+        awaitState(nodes.get(3), Election::isLeader);
 
         database.set(Eligibility.notEligible("cold cache"));
         awaitExplanation(nodes.get(3), "mayNotLeadAgain=not-eligible: cold cache");
@@ -350,7 +351,7 @@ class ElectionIT {
         awaitExplanation(nodes.get(3), "mayNotLead=not-eligible: no database");
 
         database.set(Eligibility.eligible());
-        await(nodes.get(3), Election::isLeader);
+        awaitState(nodes.get(3), Election::isLeader);
         assertThat(awaitAgreement(1, 2, 3)).isEqualTo(3);
     }
 
@@ -375,7 +376,7 @@ class ElectionIT {
         awaitExplanation(alone, "cannot-stand");
         assertThat(alone.explain().toString()).contains("its eligibility check has not answered yet");
         answers.countDown();
-        await(alone, Election::isLeader);
+        awaitState(alone, Election::isLeader);
     }
 
     @Test

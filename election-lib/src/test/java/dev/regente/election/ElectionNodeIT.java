@@ -1,8 +1,9 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitExplanation;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -275,7 +276,7 @@ class ElectionNodeIT {
         CountDownLatch busy = new CountDownLatch(1);
         CountDownLatch free = new CountDownLatch(1);
         Election before = node.election("duty").open();
-        await(before, Election::isLeader);
+        awaitState(before, Election::isLeader);
         node.election("other")
                 .metrics(new ElectionMetrics() {
                     @Override
@@ -297,7 +298,7 @@ class ElectionNodeIT {
         before.control().request(new ElectionRequest.Eligible(false, "the old one is ill"));
         free.countDown();
         closer.join();
-        await(after, Election::isLeader);
+        awaitState(after, Election::isLeader);
     }
 
     /** Hundreds of elections depend on one database: one thread checks it for all of them. */
@@ -344,7 +345,7 @@ class ElectionNodeIT {
                 .open();
         Election other =
                 node.election("other").eligibleWhen(Eligibility::eligible).open();
-        await(other, Election::isLeader);
+        awaitState(other, Election::isLeader);
         awaitExplanation(hangs, "has not answered within 50 ms");
         hangs.close();
         node.close();
@@ -359,7 +360,7 @@ class ElectionNodeIT {
         long last = 0;
         for (int life = 1; life <= 3; life++) {
             Election election = node.election("duty").open();
-            await(election, Election::isLeader);
+            awaitState(election, Election::isLeader);
             assertThat(election.lead().orElseThrow().token())
                     .as("token of life %d", life)
                     .isGreaterThan(last);

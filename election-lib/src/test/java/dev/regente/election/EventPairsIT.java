@@ -1,8 +1,9 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitExplanation;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.ElectionEvent.Kind;
@@ -73,14 +74,14 @@ class EventPairsIT {
 
     private void awaitNoLead(int id) throws Exception {
         List<String> called = calls.get(id);
-        await(
+        awaitState(
                 nodes.get(id),
                 node -> !called.isEmpty() && called.get(called.size() - 1).startsWith("-"));
     }
 
     /** Repeats the hand-off until it succeeds: one follower was isolated, and the other has just stepped down. */
     private void handOff(int leader) throws Exception {
-        await(nodes.get(leader), node -> node.handOff(0).join().done() || !node.isLeader());
+        awaitState(nodes.get(leader), node -> node.handOff(0).join().done() || !node.isLeader());
     }
 
     @ParameterizedTest

@@ -1,5 +1,7 @@
 package dev.regente.election;
 
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -51,11 +53,11 @@ class JdbcRegisterIT {
                 .hasMessageContaining("does not distinguish the cluster 'Orders' from 'orders'");
 
         Election first = node.election("duty").open();
-        Await.await(first, Election::isLeader);
+        awaitState(first, Election::isLeader);
         Election second = node.election("Duty").open();
-        Await.awaitExplanation(second, "does not distinguish the election 'Duty' from 'duty'");
+        awaitExplanation(second, "does not distinguish the election 'Duty' from 'duty'");
         assertThat(second.isLeader()).isFalse();
-        Await.await(node.election("other").open(), Election::isLeader);
+        awaitState(node.election("other").open(), Election::isLeader);
         assertThat(first.explain().toString()).startsWith("leads").doesNotContain("Duty");
     }
 

@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
+import static dev.regente.election.AwaitElection.awaitState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.tcp.LoopbackPorts;
@@ -78,7 +78,7 @@ class LeaderElectionIT {
             }
             for (Election node : nodes) {
                 node.awaitLeader(Duration.ofMinutes(5));
-                await(
+                awaitState(
                         node,
                         each -> each.services().size() == 3
                                 && each.leaderService().isPresent());

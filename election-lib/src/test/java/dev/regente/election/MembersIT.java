@@ -1,7 +1,8 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -176,7 +177,7 @@ class MembersIT {
                 .self()
                 .number();
         running.get(1).members().remove(leader, steps::add);
-        Await.awaitExplanation(running.get(leader), "no-member-any-more");
+        awaitExplanation(running.get(leader), "no-member-any-more");
         String itsOwn = leader + "=" + address(leader);
         assertThat(voters(Election.builder("members")
                         .peers(itsOwn)
@@ -273,7 +274,7 @@ class MembersIT {
         }
         Election removed = start(1, first);
         removed.members().remove(1, steps::add);
-        Await.awaitExplanation(removed, "no-member-any-more");
+        awaitExplanation(removed, "no-member-any-more");
     }
 
     private Security certificate(Authority authority, int id) throws Exception {

@@ -1,7 +1,8 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Health;
@@ -123,7 +124,7 @@ class RecoveryIT {
                 hears(duty + " elected 2");
             }
             assertThat(node.explain().toString()).isEqualTo("runs, elections=3");
-            Await.awaitExplanation(resting, "cold cache");
+            awaitExplanation(resting, "cold cache");
         }
     }
 

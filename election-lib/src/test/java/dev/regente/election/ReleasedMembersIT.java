@@ -1,6 +1,6 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.tcp.LoopbackPorts;

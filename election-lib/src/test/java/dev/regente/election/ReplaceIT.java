@@ -1,7 +1,8 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitVoters;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.election.AwaitElection.awaitVoters;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.observe.Counters;
@@ -207,7 +208,7 @@ class ReplaceIT {
         await(() -> mute(again).startsWith("another disk was node 3 before"), again::explain);
         assertThat(again.control().request(new ElectionRequest.Replace(false))).isTrue();
         awaitLeader(List.of(first, second, again, observer));
-        await(again, replaced -> {
+        awaitState(again, replaced -> {
             // whichever leads now; the target of a transfer may still lose its election
             Stream.of(first, second).forEach(each -> each.handOff(3).join());
             return replaced.isLeader();

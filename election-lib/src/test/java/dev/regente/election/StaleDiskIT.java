@@ -1,7 +1,7 @@
 package dev.regente.election;
 
-import static dev.regente.election.Await.await;
-import static dev.regente.election.Await.awaitExplanation;
+import static dev.regente.election.AwaitElection.awaitExplanation;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -11,6 +11,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Target;
+import dev.regente.support.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +38,6 @@ class GeneratedFaultsIT {
     private static final int SEEDS = 20;
     private static final int SPEED_UP = 8;
     private static final Duration HEARTBEAT = Duration.ofMillis(25);
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     @TempDir
     Path directory;
@@ -193,13 +193,13 @@ class GeneratedFaultsIT {
         Thread.sleep(1);
     }
 
-    private void await(String what, Safety safety, BooleanSupplier condition) throws InterruptedException {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - start > TIMEOUT.toNanos()) {
-                fail("not within " + TIMEOUT.toMillis() + " ms: " + what + "\n" + cluster.describe());
-            }
-            checkSafety(safety);
-        }
+    /** Checks the safety for as long as it waits. */
+    private void await(String what, Safety safety, BooleanSupplier condition) {
+        Await.await(
+                () -> {
+                    checkSafety(safety);
+                    return condition.getAsBoolean();
+                },
+                () -> what + "\n" + cluster.describe());
     }
 }

@@ -1,14 +1,13 @@
 package dev.regente.kit;
 
+import static dev.regente.support.Await.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionStartException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** The example of docs/library/testing.md. */
@@ -60,12 +59,5 @@ class MyServerIT {
                 .volatileData()
                 .build()
                 .start();
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        for (int i = 0; !condition.getAsBoolean(); i++) {
-            assertTrue(i < 30_000, "not within five minutes");
-            Thread.sleep(10);
-        }
     }
 }

@@ -1,12 +1,12 @@
 package dev.regente.kit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.fail;
 
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.Safety;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.support.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Three nodes over real sockets, with links that are cut one way. */
 class OneWayCutIT {
     private static final int NODES = 3;
-    private static final long TIMEOUT_MILLIS = 300_000;
     private static final Duration USUAL = Duration.ofMillis(500);
     /** So long that a leader does not lose its lease on a busy machine. */
     private static final Duration LONG = Duration.ofSeconds(2);
@@ -83,20 +82,9 @@ class OneWayCutIT {
     }
 
     private void await(String what, BooleanSupplier condition) {
-        long start = System.nanoTime();
-        while (!condition.getAsBoolean()) {
-            if ((System.nanoTime() - start) / 1_000_000 > TIMEOUT_MILLIS) {
-                StringBuilder states = new StringBuilder();
-                nodes.forEach(node -> states.append(node.explain()).append('\n'));
-                fail("not within " + TIMEOUT_MILLIS + " ms: " + what + "\n" + states);
-            }
-            try {
-                Thread.sleep(5);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                fail("interrupted");
-            }
-        }
+        Await.await(
+                condition::getAsBoolean,
+                () -> what + ": " + nodes.stream().map(Election::explain).toList());
     }
 
     @Test

@@ -1,7 +1,5 @@
 package dev.regente.cli.sales;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.bench.sales.SalesCluster;
 import dev.regente.cli.Main;
@@ -13,6 +11,7 @@ import dev.regente.sales.client.model.RetryPolicy;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.model.Trust;
+import dev.regente.support.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +23,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
@@ -184,21 +184,18 @@ public final class RealCluster implements AutoCloseable {
     }
 
     /** Waits until a condition is true. An exception counts as false, until the time limit. */
-    public static void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        Exception last = null;
-        while (System.nanoTime() < end) {
-            try {
-                if (condition.call()) {
-                    return;
-                }
-            } catch (Exception e) {
-                last = e;
-            }
-            Thread.sleep(50);
-        }
-        assertThat(last).as(what).isNull();
-        throw new AssertionError("still waiting for: " + what);
+    public static void await(String what, Callable<Boolean> condition) {
+        AtomicReference<Exception> last = new AtomicReference<>();
+        Await.await(
+                () -> {
+                    try {
+                        return condition.call();
+                    } catch (Exception e) {
+                        last.set(e);
+                        return false;
+                    }
+                },
+                () -> what + "; the last exception was " + last.get());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.regente.cli.sim;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -19,15 +20,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three real nodes write traces, and one of them restarts. The viewer's command merges the traces. */
 class RealTraceIT {
-    private static final long LIMIT_NANOS = 300_000_000_000L;
 
     @TempDir
     Path folder;
@@ -58,14 +56,6 @@ class RealTraceIT {
     @AfterEach
     void stopAll() {
         List.copyOf(nodes.keySet()).forEach(this::stop);
-    }
-
-    private static void await(String what, BooleanSupplier condition) {
-        long end = System.nanoTime() + LIMIT_NANOS;
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - end).as(what).isNegative();
-            LockSupport.parkNanos(10_000_000);
-        }
     }
 
     /** The node that all running nodes follow; 0 if they do not agree. */

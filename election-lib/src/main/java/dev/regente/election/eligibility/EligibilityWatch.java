@@ -1,9 +1,9 @@
 package dev.regente.election.eligibility;
 
 import dev.regente.election.loop.Durations;
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Timers;
 import java.time.Duration;
 import java.util.LinkedHashSet;

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 public final class SupervisedThread {
     /** Has the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.loop.LastingThread");
+
     private static final long PAUSE_NANOS = 10_000_000L;
     /** With the pause after each, a line a minute. */
     private static final int FAILURES_PER_LINE = 6_000;

@@ -1,7 +1,7 @@
 package dev.regente.election.observe;
 
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.SupervisedThread;
 
 /**
  * The threads of the JDK's HTTP server. An {@link Error}, such as a full heap, ends the one that accepts requests for good. Health

@@ -1,11 +1,11 @@
 package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.PolledTimers;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Waits;
 import java.util.Arrays;
 import java.util.Optional;
@@ -70,7 +70,8 @@ public final class CallbackThread {
         self = node;
         isNeeded = true;
         if (thread == null) {
-            SupervisedThread created = new SupervisedThread("regente-" + node + "-listener", this::callNext, this::failed);
+            SupervisedThread created =
+                    new SupervisedThread("regente-" + node + "-listener", this::callNext, this::failed);
             created.start();
             thread = created;
         }

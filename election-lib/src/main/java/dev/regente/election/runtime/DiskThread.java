@@ -2,9 +2,9 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.kernel.Value;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
 import java.util.ArrayList;

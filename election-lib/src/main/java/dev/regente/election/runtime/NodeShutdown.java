@@ -1,7 +1,7 @@
 package dev.regente.election.runtime;
 
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
 

@@ -39,6 +39,7 @@ final class DiskCopyDetector {
 
     /** Has the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.storage.DiskMarks");
+
     private static final String FORMAT = "regente-marks 1";
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";
     private static final int MAX_BYTES = 4096;

@@ -1,5 +1,6 @@
 package dev.regente.election.lease;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -76,12 +76,6 @@ class SlowStoreIT {
             store.refuses = true;
             assertThat(ends.take()).isEqualTo(RevokeReason.SUPERSEDED);
             assertThat(election.explain().toString()).contains("another elector");
-        }
-    }
-
-    private static void await(BooleanSupplier condition) throws InterruptedException {
-        while (!condition.getAsBoolean()) {
-            Thread.sleep(10);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.regente.election.observe;
 
-import static dev.regente.election.Await.await;
+import static dev.regente.election.AwaitElection.awaitState;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -150,7 +151,7 @@ class ElectionMonitoringIT {
                     .asString()
                     .startsWith("not done: ");
             server.invoke(name, "stepDown", new Object[] {60_000L}, new String[] {"long"});
-            await(election, each -> !each.isLeader());
+            awaitState(election, each -> !each.isLeader());
             assertThat(server.getAttribute(name, "Token")).isEqualTo(0L);
             assertThatThrownBy(() -> ElectionJmx.register(election)).hasMessageStartingWith("cannot register this");
         }

@@ -1,9 +1,9 @@
 package dev.regente.election.tcp;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.regente.election.Await;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.security.SharedKeyFile;
@@ -127,24 +127,24 @@ class ChangingPeersIT {
         two.list(two);
         Node three = new Node(3, key);
         three.list(two, three);
-        Await.await(() -> two.seen.contains("+n3") && three.seen.contains("+n2"));
+        await(() -> two.seen.contains("+n3") && three.seen.contains("+n2"));
         Node one = new Node(1, key);
         one.list(one, two, three);
-        Await.await(() -> one.seen.size() == 2 && two.seen.contains("+n1") && three.seen.contains("+n1"));
+        await(() -> one.seen.size() == 2 && two.seen.contains("+n1") && three.seen.contains("+n1"));
 
         // an old list ends no connection
         two.list(two);
         two.run(() -> assertThat(two.mesh.describe().values()).containsOnly("connected"));
 
         three.close();
-        Await.await(() -> one.seen.contains("-n3") && two.seen.contains("-n3"));
+        await(() -> one.seen.contains("-n3") && two.seen.contains("-n3"));
         two.list(one, two);
         two.run(() -> assertThat(two.mesh.describe()).containsOnlyKeys(one.id));
 
         // another process takes the free number, at another address
         Node next = new Node(3, key);
         next.list(one, two, next);
-        Await.await(() -> next.seen.containsAll(List.of("+n1", "+n2")) && two.seen.size() >= 4);
+        await(() -> next.seen.containsAll(List.of("+n1", "+n2")) && two.seen.size() >= 4);
         assertThat(two.seen).containsExactly("+n3", "+n1", "-n3", "+n3");
     }
 
@@ -156,7 +156,7 @@ class ChangingPeersIT {
             node.list(all);
         }
         for (Node node : all) {
-            Await.await(() -> node.seen.size() >= 3);
+            await(() -> node.seen.size() >= 3);
         }
         for (Node node : all) {
             node.run(() -> assertThat(node.mesh.describe().values()).containsOnly("connected"));
@@ -171,7 +171,7 @@ class ChangingPeersIT {
         other.create();
         Node stranger = new Node(3, other);
         stranger.list(two, stranger);
-        Await.await(() -> stranger.mesh.describe().toString().contains("refused"));
+        await(() -> stranger.mesh.describe().toString().contains("refused"));
         assertThat(two.seen).isEmpty();
 
         Node open = new Node(4, null);

@@ -1,5 +1,6 @@
 package dev.regente.distribution;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
@@ -122,7 +123,7 @@ class AnyProgramPageIT {
     /** Waits until a program with a larger token works, and returns the last line. */
     private Work awaitWorkAfter(long token) throws InterruptedException {
         int before = work().size();
-        Site.await("a program works with a token above " + token, () -> work().stream()
+        await("a program works with a token above " + token, () -> work().stream()
                 .skip(before)
                 .anyMatch(each -> each.token() > token && each.what().equals("works")));
         List<Work> all = work();
@@ -143,7 +144,7 @@ class AnyProgramPageIT {
         site.step("a job of cron");
         String command = page.block("Jobs of cron", 2).split(" ", 6)[5];
         Path reports = site.directory().resolve("reports");
-        Site.await("one machine runs the job", () -> {
+        await("one machine runs the job", () -> {
             nodes.values().iterator().next().run(": >/site/reports");
             return nodes.values().stream()
                             .filter(each -> each.succeeds(command))

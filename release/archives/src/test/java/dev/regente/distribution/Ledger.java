@@ -1,5 +1,6 @@
 package dev.regente.distribution;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -34,7 +35,7 @@ final class Ledger {
     private void post(int node, String path, String fields) throws InterruptedException {
         String command =
                 curl(node, path + "?forward=true") + " -H 'Content-Type: application/json' -d '{" + fields + "}'";
-        Site.await(command, () -> till.succeeds(command));
+        await(command, () -> till.succeeds(command));
     }
 
     private List<String> answered(String field) {
@@ -76,12 +77,12 @@ final class Ledger {
     /** Records one more sale, and checks that each node is ready and has exactly the acknowledged ones. */
     void check(Collection<Integer> nodes) throws InterruptedException {
         for (int node : nodes) {
-            Site.await("node " + node + " is ready", () -> isReady(node));
+            await("node " + node + " is ready", () -> isReady(node));
         }
         String last = sell(nodes.iterator().next());
         for (int node : nodes) {
             String list = curl(node, "/api/sales?stale=true&limit=500");
-            Site.await(
+            await(
                     "node " + node + " has " + last,
                     () -> till.succeeds(list) && answered("id").contains(last));
             assertThat(answered("id"))

@@ -1,5 +1,6 @@
 package dev.regente.distribution;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.support.Programs;
@@ -116,7 +117,7 @@ class OperationsPageIT {
         first.run("systemd-analyze verify --man=no /lib/systemd/system/regente.service");
         first.run(page.block("4. Create the first manager", 1));
         for (int id : nodes.keySet()) {
-            Site.await("node " + id + " is ready", () -> ledger.isReady(id));
+            await("node " + id + " is ready", () -> ledger.isReady(id));
         }
         first.run(page.block("4. Create the first manager", 2) + page.block("5. Open the first store", 1));
         ledger.register(1);
@@ -145,7 +146,7 @@ class OperationsPageIT {
             machine.start("mkdir o" + block + "; cd o" + block + "; echo changeit >pass\n" + commands
                     + " --bind 10.0.0.2:720" + block + " >said\n");
             Path said = machine.home().resolve("o" + block + "/said");
-            Site.await(
+            await(
                     "the node of security.md has started",
                     () -> Site.lines(said).toString().contains("started"));
             machine.run("kill -KILL -- -$(cat session)");
@@ -240,7 +241,7 @@ class OperationsPageIT {
         ledger.sell(1);
         Machine alone = nodes.get(id);
         alone.run(": >journal; systemctl start regente");
-        Site.await(
+        await(
                 "node " + id + " reports its entries",
                 () -> alone.journal().toString().contains("has acknowledged entries"));
 

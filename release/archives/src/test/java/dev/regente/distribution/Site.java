@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 
 /** Test machines on the network 10.0.0.0/24, which is connected to nothing else. They find the built archive in {@code /site}. */
 final class Site implements AutoCloseable {
@@ -107,16 +106,6 @@ final class Site implements AutoCloseable {
     /** Prints what the test does next, with the seconds since its start. */
     void step(String what) {
         System.out.println(Duration.ofNanos(System.nanoTime() - began).toSeconds() + " s: " + what);
-    }
-
-    static void await(String what, BooleanSupplier condition) throws InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.getAsBoolean()) {
-            assertThat(System.nanoTime() - end)
-                    .as("still waiting until " + what)
-                    .isNegative();
-            Thread.sleep(250);
-        }
     }
 
     /** Returns the lines of a file that is being written; none before its first. */

@@ -39,7 +39,8 @@ final class ValueAnswers {
             return null;
         }
         Meaning meaning = meanings.get(keys.apply(text));
-        boolean isOther = meaning == null && (sense(text) == ValueCategory.UNKNOWN || sense(text) == ValueCategory.MOVEMENT);
+        boolean isOther =
+                meaning == null && (sense(text) == ValueCategory.UNKNOWN || sense(text) == ValueCategory.MOVEMENT);
         return isOther ? meanings.get(Answers.OTHER_VALUES) : meaning;
     }
 

@@ -426,7 +426,8 @@ final class ValueSurvey {
             boolean isFew = values.size() > 1 && values.size() <= FEW_VALUES && !column.hasMany;
             boolean hasWords =
                     values.stream().allMatch(lines -> lines.text.isEmpty() || Character.isLetter(lines.text.charAt(0)));
-            boolean isUnknown = column.topic == Topic.UNKNOWN || (column.topic.isNamed() && any(values, ValueCategory.UNKNOWN));
+            boolean isUnknown =
+                    column.topic == Topic.UNKNOWN || (column.topic.isNamed() && any(values, ValueCategory.UNKNOWN));
             if (isFew && hasWords && isUnknown && found.size() < MAX_BREAKDOWNS) {
                 List<Doubt.Choice> sums = values.stream()
                         .map(lines -> new Doubt.Choice(

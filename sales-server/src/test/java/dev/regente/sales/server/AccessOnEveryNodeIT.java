@@ -1,5 +1,6 @@
 package dev.regente.sales.server;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.http.Access;
@@ -20,8 +21,8 @@ class AccessOnEveryNodeIT {
         Map<String, List<String>> documented = Access.documented();
         try (TestCluster cluster =
                 TestCluster.start(dir, ReplicatedLog.Settings.DEFAULTS, id -> TestCluster.patient("--demo-controls"))) {
-            TestCluster.await("the principal serves", () -> cluster.serves(3));
-            TestCluster.await("the nodes recognize what they forward to each other", () -> cluster.node(3)
+            await("the principal serves", () -> cluster.serves(3));
+            await("the nodes recognize what they forward to each other", () -> cluster.node(3)
                     .log()
                     .isSecretOfNode(cluster.node(1).log().secret()));
             assertAccess(cluster, 3, documented);

@@ -1,6 +1,6 @@
 package dev.regente.sales.server;
 
-import static dev.regente.sales.server.TestCluster.await;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Members;

@@ -3,8 +3,8 @@ package dev.regente.sales.server;
 import static dev.regente.sales.server.TestCluster.ANA;
 import static dev.regente.sales.server.TestCluster.LUCAS;
 import static dev.regente.sales.server.TestCluster.ask;
-import static dev.regente.sales.server.TestCluster.await;
 import static dev.regente.sales.server.TestCluster.login;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package dev.regente.sales.server;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -42,7 +42,6 @@ final class TestCluster implements AutoCloseable {
     /** An option for a single node, which leads at once: no pause of a busy machine then ends its leadership. */
     static final String ALONE = "--timeout=5m";
 
-    private static final Duration LIMIT = Duration.ofMinutes(5);
     private static final LocalDate DAY = LocalDate.of(2026, 1, 1);
 
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -157,14 +156,6 @@ final class TestCluster implements AutoCloseable {
 
     void awaitServingNode() throws Exception {
         await("somebody serves", () -> nodes.keySet().stream().anyMatch(this::serves));
-    }
-
-    static void await(String what, Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (!condition.call()) {
-            assertThat(System.nanoTime()).as(what).isLessThan(end);
-            Thread.sleep(10);
-        }
     }
 
     /**

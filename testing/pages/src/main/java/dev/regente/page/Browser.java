@@ -1,5 +1,6 @@
 package dev.regente.page;
 
+import dev.regente.support.Await;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,7 +14,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.openqa.selenium.By;
@@ -261,20 +261,15 @@ public final class Browser {
     }
 
     private void await(Supplier<String> what, BooleanSupplier condition) {
-        long end = System.nanoTime() + LIMIT.toNanos();
-        while (true) {
-            try {
-                if (condition.getAsBoolean()) {
-                    return;
-                }
-            } catch (StaleElementReferenceException e) {
-                // the page has just replaced the element
-            }
-            if (System.nanoTime() - end > 0) {
-                throw new AssertionError("not within " + LIMIT + " on " + driver.getCurrentUrl() + ": " + what.get());
-            }
-            LockSupport.parkNanos(20_000_000);
-        }
+        Await.await(
+                () -> {
+                    try {
+                        return condition.getAsBoolean();
+                    } catch (StaleElementReferenceException e) {
+                        return false; // the page has just replaced the element
+                    }
+                },
+                () -> what.get() + " on " + driver.getCurrentUrl());
     }
 
     /** Replaces the text of a field. */

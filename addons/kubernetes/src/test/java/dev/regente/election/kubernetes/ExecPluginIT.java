@@ -1,6 +1,6 @@
 package dev.regente.election.kubernetes;
 
-import static dev.regente.election.kubernetes.TestCluster.await;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

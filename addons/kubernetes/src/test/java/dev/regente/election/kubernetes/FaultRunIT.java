@@ -1,7 +1,7 @@
 package dev.regente.election.kubernetes;
 
-import static dev.regente.election.kubernetes.TestCluster.await;
 import static dev.regente.election.kubernetes.TestCluster.server;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 

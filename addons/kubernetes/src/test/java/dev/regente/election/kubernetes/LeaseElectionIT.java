@@ -1,9 +1,9 @@
 package dev.regente.election.kubernetes;
 
-import static dev.regente.election.kubernetes.TestCluster.await;
 import static dev.regente.election.kubernetes.TestCluster.awaitExplanation;
 import static dev.regente.election.kubernetes.TestCluster.server;
 import static dev.regente.election.kubernetes.TestCluster.store;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.Election;

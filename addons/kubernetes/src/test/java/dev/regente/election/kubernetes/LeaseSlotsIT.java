@@ -1,7 +1,7 @@
 package dev.regente.election.kubernetes;
 
-import static dev.regente.election.kubernetes.TestCluster.await;
 import static dev.regente.election.kubernetes.TestCluster.store;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.schedule.JobLock;

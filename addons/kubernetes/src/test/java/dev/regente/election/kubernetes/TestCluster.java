@@ -1,13 +1,13 @@
 package dev.regente.election.kubernetes;
 
+import static dev.regente.support.Await.await;
+
 import dev.regente.election.Election;
 import dev.regente.support.KubeApiServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 
 /** The API server that all tests of a process share, with the service account and the Role of the manual. */
 final class TestCluster {
@@ -61,16 +61,6 @@ final class TestCluster {
 
     static void deleteLease(String name) throws Exception {
         server().kubectl("delete", "lease", name, "--wait=false", "--ignore-not-found");
-    }
-
-    static void await(Callable<Boolean> condition) throws Exception {
-        long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
-        while (!condition.call()) {
-            if (System.nanoTime() - end > 0) {
-                throw new AssertionError("the condition did not hold within five minutes");
-            }
-            Thread.sleep(50);
-        }
     }
 
     static void awaitExplanation(Election election, String part) throws Exception {

@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -16,9 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
@@ -100,14 +99,6 @@ class DatabaseJobsIT {
         AnnotationConfigApplicationContext context = TestContext.start(election, beans, all.toArray(String[]::new));
         instances.add(context);
         return context;
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        long began = System.nanoTime();
-        while (!condition.call()) {
-            assertThat(System.nanoTime() - began).isLessThan(TimeUnit.MINUTES.toNanos(5));
-            Thread.sleep(5);
-        }
     }
 
     private static List<String> sql(String sql) throws SQLException {

@@ -1,12 +1,8 @@
 package dev.regente.election.spring;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.springframework.boot.WebApplicationType;
@@ -65,15 +61,6 @@ final class Instances implements AutoCloseable {
                 .run();
         started.add(context);
         return context;
-    }
-
-    /** Waits for a condition. The limit only ends a test that hangs. */
-    static void await(Callable<Boolean> condition) throws Exception {
-        long began = System.nanoTime();
-        while (!condition.call()) {
-            assertThat(System.nanoTime() - began).isLessThan(TimeUnit.MINUTES.toNanos(5));
-            Thread.sleep(5);
-        }
     }
 
     @Override

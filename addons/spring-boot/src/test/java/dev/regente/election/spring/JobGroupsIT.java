@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import static dev.regente.election.spring.Instances.await;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -110,11 +111,10 @@ class KubernetesJobsIT {
                         .getBean(LeaderOnlyJobs.class)
                         .groupElections());
                 if (count == 2) {
-                    Instances.await(
-                            () -> groups.get(0).get("mail").explain().toString().contains("failed at the start"));
+                    await(() -> groups.get(0).get("mail").explain().toString().contains("failed at the start"));
                     server.startAgain();
                 }
-                Instances.await(() -> groups.stream()
+                await(() -> groups.stream()
                         .allMatch(each -> each.values().stream()
                                         .filter(Election::isLeader)
                                         .count()

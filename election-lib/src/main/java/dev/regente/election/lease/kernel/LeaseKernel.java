@@ -81,7 +81,9 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             NodeId register,
             Function<Nominator.Confirmation, Nominator> algorithm,
             Set<LeaseRule> withoutRules) {
-        this("database", new LeaseStateMachine(settings, register, algorithm, identity -> 0, Long.MAX_VALUE, withoutRules));
+        this(
+                "database",
+                new LeaseStateMachine(settings, register, algorithm, identity -> 0, Long.MAX_VALUE, withoutRules));
     }
 
     LeaseKernel(String storeName, LeaseStateMachine roles) {

@@ -270,12 +270,10 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     /** How long the lease of the row's holder may still run: a whole lease from the moment at which this node first saw this row. */
     private long barredNanos() {
         RegisterRow row = access.row();
-        boolean isOver = row.identity() == overIdentity
-                && (row.term() <= overTerm || removed.contains(LeaseRule.EXACT_RELEASE));
+        boolean isOver =
+                row.identity() == overIdentity && (row.term() <= overTerm || removed.contains(LeaseRule.EXACT_RELEASE));
         boolean mayBeHeld = row.holder() != null
-                || (row.isHolderUnknown()
-                        && node.settings().leased()
-                        && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
+                || (row.isHolderUnknown() && node.settings().leased() && !removed.contains(LeaseRule.UNKNOWN_IS_HELD));
         return !mayBeHeld || access.isOwn() || isOver || removed.contains(LeaseRule.WHOLE_WAIT)
                 ? 0
                 : Math.max(0, leaseNanosOf(row) - access.unchangedNanos());

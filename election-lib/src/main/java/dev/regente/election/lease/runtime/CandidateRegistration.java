@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class CandidateRegistration {
     /** Has the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.lease.runtime.Membership");
+
     private static final int MOST_CANDIDATES = 64;
     private static final int INTERVALS_UNTIL_DEAD = 6;
     private static final int SECRET_BYTES = 32;
@@ -45,7 +46,8 @@ public final class CandidateRegistration {
     /** Why this process is not a candidate; null if it is one. */
     volatile @Nullable String obstacle;
 
-    private CandidateRegistration(LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
+    private CandidateRegistration(
+            LeaseStore.Settings settings, LeaseStore.Session session, Candidate self, boolean hasOwnKey) {
         this.settings = settings;
         this.session = session;
         this.hasPort = settings.hasPort() && (settings.keepsKey() || hasOwnKey);
@@ -62,11 +64,13 @@ public final class CandidateRegistration {
      * @param hasOwnKey whether the node has a shared key that does not come from the store
      * @throws RegistrationException if the store cannot be used
      */
-    public static CandidateRegistration join(LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
+    public static CandidateRegistration join(
+            LeaseStore store, String cluster, long identity, String facts, boolean hasOwnKey)
             throws RegistrationException {
         try {
             Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, facts, "");
-            CandidateRegistration membership = new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
+            CandidateRegistration membership =
+                    new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
                 membership.session.batch(membership::join);
             } catch (IOException e) {

@@ -7,9 +7,9 @@ import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
@@ -96,7 +96,10 @@ public final class StoreThread {
 
     /** @param onCandidates gets the addresses of the other candidates, on the loop */
     public StoreThread(
-            String name, CandidateRegistration membership, EventLoop loop, Consumer<Map<NodeId, Address>> onCandidates) {
+            String name,
+            CandidateRegistration membership,
+            EventLoop loop,
+            Consumer<Map<NodeId, Address>> onCandidates) {
         this.membership = membership;
         this.loop = loop;
         this.onCandidates = onCandidates;

@@ -16,7 +16,11 @@ public final class SystemState {
     final long hash;
 
     SystemState(
-            CachedNode[] nodes, MessagesUnderWay messages, CheckerState checks, CheckerState application, byte... spent) {
+            CachedNode[] nodes,
+            MessagesUnderWay messages,
+            CheckerState checks,
+            CheckerState application,
+            byte... spent) {
         this.nodes = nodes;
         this.messages = messages;
         this.checks = checks;

@@ -1,45 +1,18 @@
 package dev.regente.election;
 
-import static org.assertj.core.api.Assertions.fail;
+import static dev.regente.support.Await.await;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
-/** Waits until a condition holds, in tests over real sockets. The timeout only ends a test that hangs. */
-public final class Await {
-    private static final long TIMEOUT_NANOS = TimeUnit.MINUTES.toNanos(5);
-
-    private Await() {}
-
-    /** A condition to wait for. */
-    @FunctionalInterface
-    public interface Condition {
-        /** Whether it holds now. */
-        boolean holds() throws Exception;
-    }
-
-    /** Waits until the condition holds; after the timeout, fails with {@code failureMessage}. */
-    public static void await(Condition condition, Supplier<?> failureMessage) throws Exception {
-        long start = System.nanoTime();
-        while (!condition.holds()) {
-            if (System.nanoTime() - start > TIMEOUT_NANOS) {
-                fail("%s", failureMessage.get());
-            }
-            Thread.sleep(2);
-        }
-    }
-
-    /** Waits until the condition holds. */
-    public static void await(Condition condition) throws Exception {
-        await(condition, () -> "what is waited for does not come");
-    }
+/** Waits for states of real elections. A wait that hangs fails with the explanations of the elections. */
+public final class AwaitElection {
+    private AwaitElection() {}
 
     /** Waits for a state of an election; after the timeout, fails with the explanation of the election. */
-    public static void await(Election election, Predicate<Election> condition) throws Exception {
+    public static void awaitState(Election election, Predicate<Election> condition) {
         await(() -> condition.test(election), election::explain);
     }
 
@@ -47,7 +20,7 @@ public final class Await {
      * Waits until these voters are connected to each other, have their votes, and follow the same leader in the same term. To know the
      * leader is not enough before a node is stopped: a new disk that starts late gets its vote only when all others have answered it.
      */
-    public static void awaitVoters(List<Election> nodes) throws Exception {
+    public static void awaitVoters(List<Election> nodes) {
         await(
                 () -> nodes.stream().allMatch(node -> votes(node, nodes)),
                 () -> nodes.stream().map(Election::explain).toList());
@@ -69,7 +42,7 @@ public final class Await {
     }
 
     /** Waits until the explanation of an election contains these words. */
-    public static void awaitExplanation(Election election, String words) throws Exception {
-        await(election, each -> each.explain().toString().contains(words));
+    public static void awaitExplanation(Election election, String words) {
+        awaitState(election, each -> each.explain().toString().contains(words));
     }
 }
