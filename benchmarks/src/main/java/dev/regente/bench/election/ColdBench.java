@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench cold}: measures how long new clusters take to agree on a leader. */
 @Command(
         name = "cold",
-        description = "Starts whole clusters on empty disks and measures how long they take to agree on a leader.",
-        mixinStandardHelpOptions = true)
+        description = "Starts whole clusters on empty disks and measures how long they take to agree on a leader.")
 public final class ColdBench extends Measurement {
     @Mixin
     private ClusterOptions options;

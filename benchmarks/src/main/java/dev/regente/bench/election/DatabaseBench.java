@@ -24,8 +24,7 @@ import picocli.CommandLine.Option;
                 "Injects faults into instances whose leader a PostgreSQL confirms: they are killed, paused and cut off from"
                         + " each other, and the database refuses connections, is full, read-only or restarts. No token may be given twice,"
                         + " a guarded table may never go back, and at leased two instances may never lead at one time. The programs of"
-                        + " PostgreSQL must be on the PATH; they do not run as root.",
-        mixinStandardHelpOptions = true)
+                        + " PostgreSQL must be on the PATH; they do not run as root.")
 public final class DatabaseBench extends Measurement {
     private static final String BACKWARDS =
             "SELECT COUNT(*) FROM (SELECT token < LAG(token) OVER (ORDER BY id) AS back FROM " + DatabaseNode.WORK

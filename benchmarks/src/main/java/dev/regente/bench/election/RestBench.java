@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench rest}: measures the processor time and memory of idle nodes. */
 @Command(
         name = "rest",
-        description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.",
-        mixinStandardHelpOptions = true)
+        description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.")
 public final class RestBench extends Measurement {
     private static final String BARE = "bare heartbeat";
     private static final String IDLE = "idle JVM";

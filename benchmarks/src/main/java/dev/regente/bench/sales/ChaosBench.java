@@ -17,7 +17,6 @@ import picocli.CommandLine.Option;
                 + " linearizable, nothing lost, nothing doubled. Servers are killed, paused, cut off and kept busy, get old"
                 + " copies of their disks or lose them, get full heaps and, if Debian's package faketime is installed, clocks that are a day"
                 + " ahead.",
-        mixinStandardHelpOptions = true,
         sortOptions = false,
         footer = {"", "Exit codes: 0 all held, 1 something did not, 2 the command line is wrong."})
 public final class ChaosBench extends Measurement {

@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "crowd",
         description = "Health checks and sales while slow, idle and busy clients hold on to the coordinator.",
-        mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class CrowdBench extends Measurement {
     private static final long PACE_NANOS = 20_000_000;

@@ -25,7 +25,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         description = "Measures the processor time and memory of sales import, beside FastCSV reading the same file.",
-        mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class ImportBench extends Measurement {
     private static final String MAIN = "dev.regente.cli.Main";

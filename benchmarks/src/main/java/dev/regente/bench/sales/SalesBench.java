@@ -21,7 +21,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sales",
         description = "Durable replicated sales per second, beside etcd (if it is on the PATH) and fsync alone.",
-        mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class SalesBench extends Measurement {
     private static final Pattern LAG = Pattern.compile("\"lag\":([0-9]+)");

@@ -32,7 +32,6 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "volume",
         description = "Fills one node's state with many sales, and measures opening, the managers' queries and a copy.",
-        mixinStandardHelpOptions = true,
         sortOptions = false)
 public final class VolumeBench extends Measurement {
     private static final int BATCH = 1000;

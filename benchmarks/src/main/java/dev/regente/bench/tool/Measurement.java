@@ -8,12 +8,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** A command that measures something. Exit codes: 0 measured, 1 something failed, 2 the command line is wrong. */
+@Command(mixinStandardHelpOptions = true)
 public abstract class Measurement implements Callable<Integer> {
     @Spec
     private CommandSpec spec;

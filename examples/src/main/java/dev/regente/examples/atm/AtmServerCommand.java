@@ -14,8 +14,6 @@ import picocli.CommandLine.Option;
 /** {@code regente atm server}: runs the nodes of the cash machine example. */
 @Command(
         name = "server",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Runs the cash machine's server: one node, or with --nodes a cluster on this machine.",
         footer = {
             "",

@@ -15,8 +15,6 @@ import picocli.CommandLine.Option;
 /** {@code regente clinic server}: runs the nodes of the clinic example. */
 @Command(
         name = "server",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         description = "Runs the clinic's server: one node, or with --nodes a cluster on this machine.",
         footer = {
             "",

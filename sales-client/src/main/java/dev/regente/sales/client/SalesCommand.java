@@ -18,7 +18,6 @@ import picocli.CommandLine.Mixin;
 /** {@code regente sales}: commands for scripts and, without a command, a menu for people. */
 @Command(
         name = "sales",
-        mixinStandardHelpOptions = true,
         description = "The sales client. Without a command: a menu.",
         subcommands = {
             AccountCommands.Login.class,

@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "backup",
         description = "Writes a consistent copy of a node's state into a file; the node may go on with its work.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {"", "Exit codes: 0 written, 1 not written, 2 the command line is wrong."})
 final class BackupCommand extends StateCommand {
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "The directory of the node.")

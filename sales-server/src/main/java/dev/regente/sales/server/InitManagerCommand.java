@@ -24,9 +24,7 @@ import picocli.CommandLine.ParameterException;
         description = {
             "Creates the first manager. The password is the first line of standard input.",
             "Run it on the machine of any one node, before or while that runs."
-        },
-        mixinStandardHelpOptions = true,
-        sortOptions = false)
+        })
 final class InitManagerCommand extends StateCommand {
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "The node's data directory.")
     private Path data;

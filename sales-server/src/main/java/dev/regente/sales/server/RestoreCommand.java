@@ -21,8 +21,6 @@ import picocli.CommandLine.Option;
             "Begins a new cluster with the state of a backup: run it once for each node, with the same file,",
             "into directories that are empty or not there yet. It is not for one node of a running cluster."
         },
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {"", "Exit codes: 0 restored, 1 not restored, 2 the command line is wrong."})
 final class RestoreCommand extends StateCommand {
     @Option(names = "--from", required = true, paramLabel = "FILE", description = "What backup wrote.")

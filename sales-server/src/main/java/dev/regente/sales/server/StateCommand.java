@@ -8,11 +8,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
 /** A command that reads or writes the files of a node, and prints one line. */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
 abstract class StateCommand implements Callable<Integer> {
     @Spec
     CommandSpec spec;

@@ -13,8 +13,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         description = "Checks a node's state, or a copy of one: the file's structure, and totals against sales.",
-        mixinStandardHelpOptions = true,
-        sortOptions = false,
         footer = {"", "Exit codes: 0 all is well, 1 it is not, 2 the command line is wrong."})
 final class VerifyCommand extends StateCommand {
     @Option(

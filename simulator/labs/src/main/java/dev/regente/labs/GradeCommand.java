@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "grade",
         description =
-                "Grades a folder of submissions on all processors. A second call goes on where the first one ended.",
-        mixinStandardHelpOptions = true)
+                "Grades a folder of submissions on all processors. A second call goes on where the first one ended.")
 final class GradeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",

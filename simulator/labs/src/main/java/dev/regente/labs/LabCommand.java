@@ -47,6 +47,7 @@ public final class LabCommand implements Callable<Integer> {
     }
 
     /** The option and the error handling that all commands share. */
+    @Command(mixinStandardHelpOptions = true)
     abstract static class Base implements Callable<Integer> {
         @Option(names = "--lang", paramLabel = "en|pt", description = "The language (that of the system).")
         private String language;
@@ -94,10 +95,7 @@ public final class LabCommand implements Callable<Integer> {
     }
 
     /** {@code lab list}: lists the bundled labs. */
-    @Command(
-            name = "list",
-            description = "Lists the labs that come with this program.",
-            mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "Lists the labs that come with this program.")
     static final class ListCommand extends Base {
         @Override
         int run(Words words, PrintWriter out) throws IOException {

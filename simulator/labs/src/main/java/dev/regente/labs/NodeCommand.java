@@ -41,8 +41,7 @@ import picocli.CommandLine.Parameters;
             "On one machine: regente lab node --id 1, and --id 2 and --id 3 in two more terminals.",
             "On several: make a key with regente key FILE, and give all nodes the same --peers and --key.",
             "In the lab log, each line that you type on the leader is a sale."
-        },
-        mixinStandardHelpOptions = true)
+        })
 final class NodeCommand extends LabCommand.Base {
     private static final int MAX_NODES = 64;
     private static final int MAX_SALE = 200;

@@ -12,10 +12,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lab test}: tests and scores a student's project, or shows one run on a page. */
-@Command(
-        name = "test",
-        description = "Tests a project that lab new made, and says what passed, with points.",
-        mixinStandardHelpOptions = true)
+@Command(name = "test", description = "Tests a project that lab new made, and says what passed, with points.")
 final class TestCommand extends LabCommand.Base {
     @Parameters(
             index = "0",

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import javax.net.SocketFactory;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -21,6 +22,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /** The command {@code client} of each example: menus at a terminal. */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class ClientCommand implements Callable<Integer> {
     private static final int DEFAULT_NODES = 3;
 

@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLSocketFactory;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Spec;
  * The command {@code server} of each example: one node ({@code --id}, {@code --peers}), or a cluster of processes on this
  * machine ({@code --nodes}).
  */
+@Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class ServerCommand implements Callable<Integer> {
     private static final int MAX_NODES = 9;
     private static final int RESTART_SECONDS = 5;

@@ -64,10 +64,7 @@ public final class AccountCommands {
     }
 
     /** Opens a session and saves it for the next commands. */
-    @Command(
-            name = "login",
-            mixinStandardHelpOptions = true,
-            description = "Log in; the password is typed or piped, never an argument.")
+    @Command(name = "login", description = "Log in; the password is typed or piped, never an argument.")
     public static final class Login extends SalesAction {
         @Mixin
         private CpfOption user;
@@ -88,7 +85,7 @@ public final class AccountCommands {
     }
 
     /** Deletes the saved session, and ends it at the server if one can be reached. */
-    @Command(name = "logout", mixinStandardHelpOptions = true, description = "End the login kept on this machine.")
+    @Command(name = "logout", description = "End the login kept on this machine.")
     public static final class Logout extends SalesAction {
         @Override
         protected void run() throws SalesException {
@@ -102,7 +99,6 @@ public final class AccountCommands {
     /** Changes the password of the logged-in user. */
     @Command(
             name = "password",
-            mixinStandardHelpOptions = true,
             description = "Change your password; the old and the new one are typed or piped, one line each.")
     public static final class Password extends SalesAction.Change {
         @Mixin
@@ -121,7 +117,6 @@ public final class AccountCommands {
     /** Creates the user's own account as a seller; needs no login. */
     @Command(
             name = "register",
-            mixinStandardHelpOptions = true,
             description = "Open your own account as a seller; its password is typed or piped, never an argument.")
     public static final class Register extends SalesAction.Change {
         @Mixin
@@ -141,7 +136,6 @@ public final class AccountCommands {
     /** Creates an account for another user. */
     @Command(
             name = "add-user",
-            mixinStandardHelpOptions = true,
             description = "Open an account (managers only); its password is typed or piped, never an argument.")
     public static final class AddUser extends SalesAction.Change {
         @Mixin
@@ -165,7 +159,6 @@ public final class AccountCommands {
     /** Closes another user's account. */
     @Command(
             name = "close-user",
-            mixinStandardHelpOptions = true,
             description = "Close an account (managers only): its logins end at once, its sales stay.")
     public static final class CloseUser extends SalesAction.Change {
         @Mixin
@@ -183,7 +176,6 @@ public final class AccountCommands {
     /** Sets another user's password. */
     @Command(
             name = "reset-password",
-            mixinStandardHelpOptions = true,
             description = {
                 "Set somebody else's password (managers only); it is typed or piped, never an argument.",
                 "This also unlocks the account, or opens a closed one."

@@ -28,7 +28,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(name = "stores", mixinStandardHelpOptions = true, description = "List the stores.")
+    @Command(name = "stores", description = "List the stores.")
     public static final class Stores extends Listing {
         @Override
         protected void run() throws SalesException {
@@ -36,7 +36,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(name = "chains", mixinStandardHelpOptions = true, description = "List the chains.")
+    @Command(name = "chains", description = "List the chains.")
     public static final class Chains extends Listing {
         @Override
         protected void run() throws SalesException {
@@ -44,7 +44,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(name = "sellers", mixinStandardHelpOptions = true, description = "List the sellers (managers only).")
+    @Command(name = "sellers", description = "List the sellers (managers only).")
     public static final class Sellers extends Listing {
         @Override
         protected void run() throws SalesException {
@@ -66,7 +66,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(name = "add-chain", mixinStandardHelpOptions = true, description = "Open a chain (managers only).")
+    @Command(name = "add-chain", description = "Open a chain (managers only).")
     public static final class AddChain extends SalesAction.Change {
         @Mixin
         private EntryOptions chain;
@@ -78,7 +78,7 @@ public final class CatalogCommands {
         }
     }
 
-    @Command(name = "add-store", mixinStandardHelpOptions = true, description = "Open a store (managers only).")
+    @Command(name = "add-store", description = "Open a store (managers only).")
     public static final class AddStore extends SalesAction.Change {
         @Mixin
         private EntryOptions store;

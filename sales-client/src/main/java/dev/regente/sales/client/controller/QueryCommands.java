@@ -64,7 +64,7 @@ public final class QueryCommands {
         }
     }
 
-    @Command(name = "report", mixinStandardHelpOptions = true, description = "Ask for totals and rankings.")
+    @Command(name = "report", description = "Ask for totals and rankings.")
     public static final class Report extends SalesAction {
         @Parameters(
                 paramLabel =
@@ -108,7 +108,7 @@ public final class QueryCommands {
     }
 
     /** Lists sales page by page: all sales for managers, and only their own for sellers. */
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "List sales, the latest first.")
+    @Command(name = "list", description = "List sales, the latest first.")
     public static final class Sales extends SalesAction {
         @Mixin
         private Filter filter;
@@ -131,7 +131,7 @@ public final class QueryCommands {
     }
 
     /** Lists who did what, the latest first. */
-    @Command(name = "audit", mixinStandardHelpOptions = true, description = "Show the audit trail (managers only).")
+    @Command(name = "audit", description = "Show the audit trail (managers only).")
     public static final class Audit extends SalesAction {
         @Option(
                 names = "--limit",
@@ -148,7 +148,7 @@ public final class QueryCommands {
     }
 
     /** Shows which coordinator each node knows; needs no login. */
-    @Command(name = "status", mixinStandardHelpOptions = true, description = "Ask every node who coordinates.")
+    @Command(name = "status", description = "Ask every node who coordinates.")
     public static final class Status extends SalesAction {
         @Override
         protected void run() throws SalesException {

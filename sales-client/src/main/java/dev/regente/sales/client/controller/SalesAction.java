@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
@@ -19,6 +20,7 @@ import picocli.CommandLine.Spec;
  * A command that scripts can use. Its exit status is 0 for success, 1 for a failure, with one line that says whether the operation may
  * have been carried out, and 2 for a wrong command line.
  */
+@Command(mixinStandardHelpOptions = true)
 public abstract class SalesAction implements Callable<Integer> {
     /** The name of the {@link SalesOptions} mixin of the parent command, which all commands share. */
     public static final String OPTIONS = "options";

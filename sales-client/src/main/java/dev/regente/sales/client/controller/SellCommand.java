@@ -13,7 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Records a sale exactly once, even if servers fail meanwhile. */
-@Command(name = "sell", mixinStandardHelpOptions = true, description = "Record a sale.")
+@Command(name = "sell", description = "Record a sale.")
 public final class SellCommand extends SalesAction.Change {
     @Option(names = "--store", required = true, paramLabel = "ID", description = "The store, as listed by 'stores'.")
     private String store;

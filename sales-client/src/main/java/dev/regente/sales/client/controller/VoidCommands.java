@@ -16,7 +16,6 @@ public final class VoidCommands {
     /** Voids a sale, or all sales of an import. */
     @Command(
             name = "void",
-            mixinStandardHelpOptions = true,
             description = "Take back a sale, or a whole import (managers only). A person is shown the sale, and asked.")
     public static final class VoidSales extends SalesAction.Change {
         @ArgGroup(multiplicity = "1")
@@ -60,10 +59,7 @@ public final class VoidCommands {
     }
 
     /** Lists the imports that {@code void --import} can void. */
-    @Command(
-            name = "imports",
-            mixinStandardHelpOptions = true,
-            description = "List the latest imports (managers only); 'void --import' takes one back.")
+    @Command(name = "imports", description = "List the latest imports (managers only); 'void --import' takes one back.")
     public static final class Imports extends SalesAction {
         @Override
         protected void run() throws SalesException {
@@ -73,10 +69,7 @@ public final class VoidCommands {
     }
 
     /** Restores a voided import. */
-    @Command(
-            name = "restore",
-            mixinStandardHelpOptions = true,
-            description = "Bring back an import that was taken back (managers only).")
+    @Command(name = "restore", description = "Bring back an import that was taken back (managers only).")
     public static final class Restore extends SalesAction.Change {
         @Option(names = "--import", required = true, paramLabel = "ID", description = "The import, see 'imports'.")
         private String importId;

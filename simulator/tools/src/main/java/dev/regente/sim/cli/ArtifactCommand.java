@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Writes a folder with which others can check and repeat a sweep: scenario, seeds, versions, results,"
                         + " checksums and instructions. Or compares a repeated sweep with such a folder: exit status 0 if all runs"
-                        + " have the same results, 1 if not.",
-        mixinStandardHelpOptions = true)
+                        + " have the same results, 1 if not.")
 final class ArtifactCommand extends SimSubcommand {
     @Parameters(arity = "1..*", paramLabel = "DIR|FILE", description = "Shards, or directories of shards of one sweep.")
     private List<Path> inputs;

@@ -24,8 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description = "Runs two scenarios under the same seeds and prints their difference, pair by pair, with 95 %%"
-                + " intervals. What a scenario expects does not matter here.",
-        mixinStandardHelpOptions = true)
+                + " intervals. What a scenario expects does not matter here.")
 final class CompareCommand extends SimSubcommand {
     private static final long MAX_PAIRS = 1_000_000;
 

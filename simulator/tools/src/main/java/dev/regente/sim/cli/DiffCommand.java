@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "diff",
         description =
                 "Compares two recorded runs by what led to what: the first event at which they part, and the events that"
-                        + " only one of them has. Exit status 0 if they are the same but for times, 1 if not, 2 if the input is wrong.",
-        mixinStandardHelpOptions = true)
+                        + " only one of them has. Exit status 0 if they are the same but for times, 1 if not, 2 if the input is wrong.")
 final class DiffCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "A", description = "A .run file.")
     private Path first;

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "experiment",
-        description = "Measures in virtual time and prints a page; without a name, lists the experiments.",
-        mixinStandardHelpOptions = true)
+        description = "Measures in virtual time and prints a page; without a name, lists the experiments.")
 final class ExperimentCommand extends SimSubcommand {
     @Parameters(
             index = "0",

@@ -39,7 +39,6 @@ import picocli.CommandLine.Parameters;
         description =
                 "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all held, 1 if"
                         + " something was found, 2 if the input is wrong, or if a search that must be complete is not.",
-        mixinStandardHelpOptions = true,
         modelTransformer = ExploreCommand.MoreOptions.class)
 final class ExploreCommand extends SimSubcommand {
     private static final long SHRINK_NANOS = 10_000_000_000L;

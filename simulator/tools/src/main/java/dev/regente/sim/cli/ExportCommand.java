@@ -18,10 +18,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "export",
-        description = "Converts a part of a trace to the notation of another tool.",
-        mixinStandardHelpOptions = true)
+@Command(name = "export", description = "Converts a part of a trace to the notation of another tool.")
 final class ExportCommand extends SimSubcommand {
     @Parameters(
             index = "0",

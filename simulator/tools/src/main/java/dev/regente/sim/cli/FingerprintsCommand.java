@@ -18,8 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "fingerprints",
         description =
-                "Prints the fingerprints of scenarios, for comparison after a change of the program or the Java version.",
-        mixinStandardHelpOptions = true)
+                "Prints the fingerprints of scenarios, for comparison after a change of the program or the Java version.")
 final class FingerprintsCommand extends SimSubcommand {
     /** The maximum length of a run. */
     private static final long MAX_NANOS = 10_000_000_000L;

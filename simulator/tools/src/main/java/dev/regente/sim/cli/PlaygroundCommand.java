@@ -13,8 +13,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "playground",
         description =
-                "Writes a page with the whole simulator in it: a browser opens it from the disk, without a network.",
-        mixinStandardHelpOptions = true)
+                "Writes a page with the whole simulator in it: a browser opens it from the disk, without a network.")
 final class PlaygroundCommand extends SimSubcommand {
     private static final Path USUAL = Path.of("playground.html");
 

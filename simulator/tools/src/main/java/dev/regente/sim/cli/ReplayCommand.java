@@ -34,8 +34,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Repeats a recorded run, all of it or step by step, or with another choice at one event. Exit status 0"
                         + " if all properties held, 1 if not, 2 if the run cannot start. If the code has changed, the run may"
-                        + " diverge from the recording; the status is then that of the new run.",
-        mixinStandardHelpOptions = true)
+                        + " diverge from the recording; the status is then that of the new run.")
 final class ReplayCommand extends SimSubcommand {
     private static final int LINES_BEFORE = 10;
 

@@ -14,8 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "serve",
-        description = "Shows a run in the browser, and lets you choose what happens next. Stop it with Ctrl-C.",
-        mixinStandardHelpOptions = true)
+        description = "Shows a run in the browser, and lets you choose what happens next. Stop it with Ctrl-C.")
 final class ServeCommand extends SimSubcommand {
     @Parameters(
             index = "0",

@@ -19,8 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "shrink",
         description =
                 "Finds a small run that violates the same property, and prints what led to the violation. The output file"
-                        + " always has the smallest run found. Exit status 0, or 2 if the input is wrong or violates nothing.",
-        mixinStandardHelpOptions = true)
+                        + " always has the smallest run found. Exit status 0, or 2 if the input is wrong or violates nothing.")
 final class ShrinkCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE", description = "A .run file.")
     private Path file;

@@ -67,7 +67,7 @@ public class SimCommand implements Callable<Integer> {
         return new CommandLine(new SimCommand()).setCaseInsensitiveEnumValuesAllowed(true);
     }
 
-    @Command(name = "list", description = "Lists bundled scenarios and systems.", mixinStandardHelpOptions = true)
+    @Command(name = "list", description = "Lists bundled scenarios and systems.")
     static final class ListCommand extends SimSubcommand {
         @Override
         int run() throws IOException {

@@ -28,11 +28,13 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The base class of the commands of {@code sim}. */
+@Command(mixinStandardHelpOptions = true)
 abstract class SimSubcommand implements Callable<Integer> {
     /** The exit status if all properties held. */
     static final int HELD = 0;

@@ -25,8 +25,7 @@ import picocli.CommandLine.Parameters;
         name = "summary",
         description =
                 "Summarises the runs of a sweep for each point of its grid: means with 95 %% intervals, medians, high"
-                        + " percentiles; as CSV unless told otherwise.",
-        mixinStandardHelpOptions = true)
+                        + " percentiles; as CSV unless told otherwise.")
 final class SummaryCommand extends SimSubcommand {
     @Parameters(
             index = "0..*",

@@ -26,8 +26,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. Stopped or"
                         + " killed, it goes on where it was when started again; with more seeds it runs only the new ones. Exit status 0 if all held, 1 if not, 2 if the"
-                        + " input is wrong.",
-        mixinStandardHelpOptions = true)
+                        + " input is wrong.")
 final class SweepCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;

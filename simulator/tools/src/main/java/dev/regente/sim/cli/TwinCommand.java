@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Checks that a scenario comes out the same: run twice, with up to half of the events handled twice, in a hostile JVM, and"
                         + " by the kernels' byte code. Names the first event that differs. Exit status 0 if all is the same, 1 if"
-                        + " not, 2 if the input is wrong.",
-        mixinStandardHelpOptions = true)
+                        + " not, 2 if the input is wrong.")
 final class TwinCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;

@@ -28,8 +28,7 @@ import picocli.CommandLine.Parameters;
         name = "validate",
         description = "Has TLC check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
                 + " are, 1 if one is rejected or violates a property, 2 if the input is wrong or a run has a fault"
-                + " that the model lacks.",
-        mixinStandardHelpOptions = true)
+                + " that the model lacks.")
 final class ValidateCommand extends SimSubcommand {
     private static final int EXPLAINED_RUNS = 3;
 

@@ -13,10 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(
-        name = "view",
-        description = "Shows a trace, or the merged traces of several nodes.",
-        mixinStandardHelpOptions = true)
+@Command(name = "view", description = "Shows a trace, or the merged traces of several nodes.")
 final class ViewCommand extends SimSubcommand {
     @Parameters(
             arity = "1..*",

@@ -17,8 +17,7 @@ import picocli.CommandLine.Parameters;
         name = "why",
         description =
                 "Shows how the probability of failure grew during the run, and names the event at which it rose most."
-                        + " Exit status 0, or 2 if the input is wrong or nothing is broken in the run.",
-        mixinStandardHelpOptions = true)
+                        + " Exit status 0, or 2 if the input is wrong or nothing is broken in the run.")
 final class WhyCommand extends SimSubcommand {
     private static final int MAX = 10_000;
     private static final int BAR_WIDTH = 40;
