@@ -95,6 +95,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
     }
 
     private static void check(Class<?> type, Method method, LeaderOnly annotation) {
+        ListenerContainer.warnIfListener(type, method);
         if (!annotation.group().isEmpty() && SpringSchedule.annotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
                     + " has a group and no schedule: add @Scheduled, or remove the group");
