@@ -25,7 +25,7 @@ spec:
     metadata: { labels: { app: orders } }
     spec:
       serviceAccountName: orders
-      terminationGracePeriodSeconds: 60     # longer than the leader's work needs to stop
+      terminationGracePeriodSeconds: 120    # components and jobs may take 30 s each to stop, and Spring needs time too
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -38,6 +38,11 @@ spec:
           env:                              # the properties of Spring Boot
             - { name: REGENTE_KUBERNETES, value: "true" }
             - { name: REGENTE_KEY, value: /keys/cluster.key }
+            - { name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_LIVENESS_INCLUDE, value: "livenessState,electionLive" }
+          startupProbe: { httpGet: { path: /actuator/health/liveness, port: 8080 }, periodSeconds: 2, failureThreshold: 90 }
+          livenessProbe: { httpGet: { path: /actuator/health/liveness, port: 8080 }, timeoutSeconds: 3 }
+          # without electionReady: an outage of the API server must not take all pods out of their Service
+          readinessProbe: { httpGet: { path: /actuator/health/readiness, port: 8080 }, timeoutSeconds: 3 }
           volumeMounts:
             - { name: key, mountPath: /keys, readOnly: true }
             - { name: tmp, mountPath: /tmp }

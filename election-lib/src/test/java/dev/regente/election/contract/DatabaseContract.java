@@ -54,6 +54,13 @@ abstract class DatabaseContract {
     }
 
     @Nested
+    class Repairs extends RepairContract {
+        Repairs() {
+            super(DatabaseContract.this::database);
+        }
+    }
+
+    @Nested
     class Transactions extends TransactionContract {
         Transactions() {
             super(DatabaseContract.this::database);

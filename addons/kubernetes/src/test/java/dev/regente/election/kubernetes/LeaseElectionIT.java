@@ -199,4 +199,34 @@ class LeaseElectionIT {
         server().kubectl("patch", "lease", cluster, "--type=merge", "-p", "{\"spec\":{\"holderIdentity\":\"\"}}");
         assertThat(leads.take().token()).isEqualTo(1);
     }
+
+    /** The steps of {@code docs/library/kubernetes.md}, after the last pod of another elector has exited without releasing its Lease. */
+    @Test
+    void commandsOfTheManualEndAMigration() throws Exception {
+        server().kubectlWithInput("""
+                apiVersion: coordination.k8s.io/v1
+                kind: Lease
+                metadata: { name: %s }
+                spec: { holderIdentity: old-pod_1234, leaseDurationSeconds: 1, renewTime: "2020-01-01T00:00:00.000000Z" }
+                """.formatted(cluster), "create", "-f", "-");
+        Election election = start(builder().lease(Duration.ofSeconds(2)));
+        awaitExplanation(election, "another kind of elector");
+        assertThat(Health.whyNotLive(election)).isEmpty();
+        assertThat(Health.whyNotReady(election)).isPresent();
+        assertThat(runFromManual("get")).contains("old-pod_1234");
+
+        runFromManual("delete");
+        leads.take();
+        assertThat(runFromManual("get").strip()).endsWith("_n1");
+    }
+
+    private String runFromManual(String verb) throws Exception {
+        String command = Files.readAllLines(TestCluster.HOME.resolve("docs/library/kubernetes.md")).stream()
+                .filter(line -> line.startsWith("kubectl " + verb + " lease orders"))
+                .findFirst()
+                .orElseThrow();
+        return server().kubectl(command.replace("kubectl ", "")
+                .replace("orders", cluster)
+                .split(" ", -1));
+    }
 }
