@@ -2,12 +2,16 @@ package dev.regente.election.fencing;
 
 import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.jdbc.Dialect;
+import dev.regente.election.jdbc.IdleLimit;
 import dev.regente.election.jdbc.Table;
 import dev.regente.election.jdbc.TablePlace;
 import dev.regente.election.jdbc.Tables;
+import dev.regente.election.jdbc.TenantTables;
 import dev.regente.election.jdbc.Transaction;
+import dev.regente.election.loop.Durations;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.Set;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -28,12 +32,12 @@ import org.jspecify.annotations.Nullable;
  * and they run one after another. Correct at read committed and above: at the higher levels a transaction that met a newer token
  * may fail with the database's own serialization error instead of {@link StaleTokenException}.
  *
- * <p>Methods that take a {@code DataSource} keep to the table that was found at its first use. Methods that take a {@code Connection} use
+ * <p>Methods that take a {@code DataSource} keep to the table that was found at its first use with each URL and user, so it may route by
+ * tenant. Methods that take a {@code Connection} use
  * the table in that connection's schema, unless {@link #inSchema} names one.
  *
- * <p>Immutable and thread-safe; holds no connection. The time that a statement waits for a lock is not limited here: a leader that
- * is paused inside a transaction blocks the next one for as long as the database allows. Set a limit in the database (PostgreSQL:
- * {@code idle_in_transaction_session_timeout}; MySQL: {@code wait_timeout}; SQLite: {@code busy_timeout}).
+ * <p>Immutable and thread-safe; holds no connection. Only the methods with a {@code limit} restrict times. With the others, a leader
+ * that is paused inside a transaction blocks the next one for as long as the database allows.
  */
 public final class JdbcGuard {
     /** The name of the table unless another is given. */
@@ -93,6 +97,11 @@ public final class JdbcGuard {
         return new JdbcGuard(resource, table, place.inSchema(schema));
     }
 
+    /** Returns a guard for a {@code DataSource} that gives each tenant's connections another schema, each with a table of its own. */
+    public JdbcGuard schemaPerTenant() {
+        return new JdbcGuard(resource, table, place.perTenant());
+    }
+
     /** Returns a guard whose {@link #prepare} fails if the table is missing, and only adds the row. */
     public JdbcGuard neverCreateTables() {
         return new JdbcGuard(resource, table, place.neverCreating());
@@ -119,8 +128,24 @@ public final class JdbcGuard {
      * @throws SQLException if that fails
      */
     public void prepare(DataSource database) throws SQLException {
-        TokenRow row = new TokenRow(Tables.find(database, place, table, JdbcGuard::definition), resource);
-        BorrowedConnection.call(database, row::addIfMissing);
+        BorrowedConnection.call(database, it -> new TokenRow(find(database, it, place), resource, 0).addIfMissing(it));
+    }
+
+    /** Returns the table for a borrowed connection, which is in no transaction that has done anything. */
+    private Table find(DataSource database, Connection connection, TablePlace where) throws SQLException {
+        TenantTables tables = Tables.of(database, connection, where);
+        Table known = tables.known(connection, where.qualify(table));
+        if (known != null) {
+            return known;
+        }
+        // on PostgreSQL a look at a missing table would abort the transaction
+        boolean autoCommit = connection.getAutoCommit();
+        connection.setAutoCommit(true);
+        try {
+            return tables.find(connection, where, where.qualify(table), JdbcGuard::definition);
+        } finally {
+            connection.setAutoCommit(autoCommit);
+        }
     }
 
     /**
@@ -136,17 +161,51 @@ public final class JdbcGuard {
      * @throws SQLException from the database: roll back
      */
     public void admit(Connection connection, long token) throws SQLException {
+        checkTransaction(connection, token);
+        callersRow().admit(connection, token);
+    }
+
+    /**
+     * Does the same as {@link #admit} directly before the commit, and keeps a pause of this process from blocking the next leader: if the
+     * session then stays idle for the limit, PostgreSQL, MySQL and MariaDB end it. Each statement waits for at most twice the limit.
+     *
+     * @param database the one that {@link #prepare} got, whose table is used
+     * @return what must run after the commit or rollback, before the connection is used again
+     */
+    public Runnable admitAtCommit(DataSource database, Connection connection, long token, Duration limit)
+            throws SQLException {
+        checkTransaction(connection, token);
+        Table known = Tables.of(database, connection, place).known(connection, place.qualify(table));
+        TokenRow row = new TokenRow(known == null ? callersRow().table() : known, resource, waitSeconds(limit));
+        Runnable endLimit = IdleLimit.set(connection, limit);
+        try {
+            row.admit(connection, token);
+            return endLimit;
+        } catch (SQLException | RuntimeException e) {
+            endLimit.run();
+            throw e;
+        }
+    }
+
+    private static int waitSeconds(@Nullable Duration limit) {
+        if (limit == null) {
+            return 0;
+        }
+        Durations.check(limit, "limit of a fenced commit");
+        return 2 * (int) limit.plusMillis(999).toSeconds();
+    }
+
+    private static void checkTransaction(Connection connection, long token) throws SQLException {
         Tokens.check(token);
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
                     "the connection commits each statement by itself, so the check would protect"
                             + " nothing: call setAutoCommit(false) first");
         }
-        callersRow().admit(connection, token);
     }
 
     private TokenRow callersRow() {
-        return new TokenRow(new Table(place.qualify(table)), resource);
+        return new TokenRow(new Table(place.qualify(table)), resource, 0);
     }
 
     /**
@@ -159,25 +218,42 @@ public final class JdbcGuard {
      */
     public <T extends @Nullable Object, X extends Exception> T callInTransaction(
             DataSource database, long token, Work<T, X> work) throws SQLException, X {
-        Tokens.check(token);
-        Table found = Tables.find(database, place.neverCreating(), table, JdbcGuard::definition);
-        TokenRow row = new TokenRow(found, resource);
-        Transaction.Claim claim = new Transaction.Claim() {
-            @Override
-            public void make(Connection connection) throws SQLException {
-                try {
-                    row.admit(connection, token);
-                } catch (SQLException e) {
-                    throw found.explain(e);
-                }
-            }
+        return Transaction.<T, X>call(database, new TokenClaim(database, token, null), work::run);
+    }
 
-            @Override
-            public boolean holds(Connection connection) throws SQLException {
-                return row.raise(connection, token);
+    /** Admits a token as the first step of a transaction. */
+    private final class TokenClaim implements Transaction.Claim {
+        private final DataSource database;
+        private final long token;
+        private final @Nullable Duration limit;
+        private TokenRow row;
+
+        TokenClaim(DataSource database, long token, @Nullable Duration limit) {
+            Tokens.check(token);
+            this.database = database;
+            this.token = token;
+            this.limit = limit;
+        }
+
+        @Override
+        public @Nullable Duration prepare(Connection connection) throws SQLException {
+            row = new TokenRow(find(database, connection, place.neverCreating()), resource, waitSeconds(limit));
+            return limit;
+        }
+
+        @Override
+        public void make(Connection connection) throws SQLException {
+            try {
+                row.admit(connection, token);
+            } catch (SQLException e) {
+                throw row.table().explain(e);
             }
-        };
-        return Transaction.<T, X>call(database, claim, work::run);
+        }
+
+        @Override
+        public boolean holds(Connection connection) throws SQLException {
+            return row.raise(connection, token);
+        }
     }
 
     /** Does the same as {@link #callInTransaction}, for work without a result. */
@@ -196,9 +272,18 @@ public final class JdbcGuard {
      * @throws StaleTokenException if a larger one was seen
      */
     public void seal(DataSource database, long token) throws SQLException {
+        seal(database, new TokenClaim(database, token, null));
+    }
+
+    /** Does the same as {@link #seal(DataSource, long)}, with the time limits of {@link #admitAtCommit}. */
+    public void seal(DataSource database, long token, Duration limit) throws SQLException {
+        seal(database, new TokenClaim(database, token, limit));
+    }
+
+    private static void seal(DataSource database, TokenClaim claim) throws SQLException {
         for (int attempt = 1; ; attempt++) {
             try {
-                inTransaction(database, token, connection -> {});
+                Transaction.call(database, claim, connection -> true);
                 return;
             } catch (SQLException e) {
                 // Galera, and PostgreSQL above read committed, abort one of two writers instead of letting it wait

@@ -6,17 +6,17 @@ import dev.regente.election.jdbc.Dialect;
 import dev.regente.election.jdbc.Sql;
 import dev.regente.election.jdbc.Table;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
 /**
- * The statements on the row of a {@link JdbcGuard}. Those in a transaction have no time limit: they wait for transactions of the
- * application, for as long as its settings allow.
+ * The statements on the row of a {@link JdbcGuard}.
+ *
+ * @param waitSeconds the time limit of those in a transaction; with 0 they wait for as long as the application's settings allow
  */
-record TokenRow(Table table, String resource) {
+record TokenRow(Table table, String resource, int waitSeconds) {
     /** The key of an advisory lock of PostgreSQL: the table, and a hash of the resource. */
     private static final String LOCK_KEY = "(CAST(CAST(CAST(? AS regclass) AS oid) AS int4), ?)";
 
@@ -118,19 +118,15 @@ record TokenRow(Table table, String resource) {
         return new StaleTokenException("'" + resource + "'", token, seen);
     }
 
-    private static OptionalLong first(Connection connection, String sql, Object... values) throws SQLException {
-        try (PreparedStatement select = connection.prepareStatement(sql)) {
-            Sql.bind(select, values);
+    private OptionalLong first(Connection connection, String sql, Object... values) throws SQLException {
+        return Sql.limited(connection, waitSeconds, sql, values, select -> {
             try (ResultSet row = select.executeQuery()) {
                 return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();
             }
-        }
+        });
     }
 
-    private static boolean update(Connection connection, String sql, Object... values) throws SQLException {
-        try (PreparedStatement update = connection.prepareStatement(sql)) {
-            Sql.bind(update, values);
-            return update.executeUpdate() == 1;
-        }
+    private boolean update(Connection connection, String sql, Object... values) throws SQLException {
+        return Sql.limited(connection, waitSeconds, sql, values, update -> update.executeUpdate() == 1);
     }
 }

@@ -4,6 +4,7 @@ import dev.regente.election.loop.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ public final class BorrowedConnection implements AutoCloseable {
     private @Nullable Boolean autoCommit;
 
     private @Nullable Integer socketMillis;
+    private Runnable endIdleLimit = () -> {};
     private boolean isInTransaction;
     private boolean hasMetReadOnly;
 
@@ -112,11 +114,14 @@ public final class BorrowedConnection implements AutoCloseable {
     }
 
     /** Begins a transaction, which {@link #close} rolls back unless it is committed. */
-    void begin() throws SQLException {
+    void begin(@Nullable Duration idleLimit) throws SQLException {
         setAutoCommit(false);
         // also if it was off already: the work may switch it on
         autoCommit = autoCommit != null;
         isInTransaction = true;
+        if (idleLimit != null) {
+            endIdleLimit = IdleLimit.set(connection, idleLimit);
+        }
     }
 
     void commit() throws SQLException {
@@ -158,6 +163,7 @@ public final class BorrowedConnection implements AutoCloseable {
             if (isInTransaction && !connection.getAutoCommit()) {
                 connection.rollback();
             }
+            endIdleLimit.run();
             if (autoCommit != null) {
                 connection.setAutoCommit(autoCommit);
             }

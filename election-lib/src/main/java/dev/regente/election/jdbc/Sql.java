@@ -36,15 +36,17 @@ public final class Sql {
         T read(ResultSet row) throws SQLException;
     }
 
+    /** Executes a statement whose parameters are set. */
     @FunctionalInterface
-    private interface Execution<T> {
+    public interface Execution<T> {
+        /** Returns its result. */
         T run(PreparedStatement statement) throws SQLException;
     }
 
     /** Returns the rows of a query. */
     static <T> List<T> query(Connection connection, String sql, Row<T> reader, @Nullable Object... values)
             throws SQLException {
-        return limited(connection, sql, values, statement -> rows(statement, reader));
+        return limited(connection, LIMIT_SECONDS, sql, values, statement -> rows(statement, reader));
     }
 
     /**
@@ -79,7 +81,7 @@ public final class Sql {
     private static <T> T acknowledged(
             Connection connection, String sql, @Nullable Object[] values, Execution<T> execution) throws SQLException {
         Dialect dialect = Dialect.of(connection);
-        return limited(connection, sql, values, statement -> {
+        return limited(connection, LIMIT_SECONDS, sql, values, statement -> {
             long began = NanoClock.nanos();
             T result = execution.run(statement);
             // the warning alone is not enough: client_min_messages can hide it
@@ -97,7 +99,9 @@ public final class Sql {
         });
     }
 
-    private static <T> T limited(Connection connection, String sql, @Nullable Object[] values, Execution<T> execution)
+    /** Runs a statement with a time limit; for 0 seconds, with that of the application. */
+    public static <T> T limited(
+            Connection connection, int seconds, String sql, @Nullable Object[] values, Execution<T> execution)
             throws SQLException {
         Dialect dialect = Dialect.of(connection);
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
@@ -105,13 +109,13 @@ public final class Sql {
             // H2 keeps the limit in the session
             int before = dialect == Dialect.H2 ? statement.getQueryTimeout() : 0;
             // SQLite has no server, and its driver would replace the application's busy_timeout
-            if (dialect != Dialect.SQLITE) {
-                limit(statement, LIMIT_SECONDS);
+            if (dialect != Dialect.SQLITE && seconds > 0) {
+                limit(statement, seconds);
             }
             try {
                 return execution.run(statement);
             } finally {
-                if (dialect == Dialect.H2 && !connection.isClosed()) {
+                if (dialect == Dialect.H2 && seconds > 0 && !connection.isClosed()) {
                     limit(statement, before);
                 }
             }
@@ -127,7 +131,7 @@ public final class Sql {
     }
 
     /** Sets the parameters of a statement: numbers, texts, and null for no text. */
-    public static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
+    private static void bind(PreparedStatement statement, @Nullable Object... values) throws SQLException {
         for (int i = 0; i < values.length; i++) {
             if (values[i] instanceof Long number) {
                 statement.setLong(i + 1, number);

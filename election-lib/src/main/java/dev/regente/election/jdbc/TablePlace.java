@@ -10,10 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param schema the schema that the application has set; null for that of the connection
  * @param alternatives schemas whose table is used if that of the connection has none
  * @param creates whether a missing table is created
+ * @param isPerTenant whether each schema that a connection may have has its own table
  */
-public record TablePlace(@Nullable String schema, List<String> alternatives, boolean creates) {
+public record TablePlace(@Nullable String schema, List<String> alternatives, boolean creates, boolean isPerTenant) {
     /** In the schema of the connection, and created if missing. */
-    public static final TablePlace DEFAULT = new TablePlace(null, List.of(), true);
+    public static final TablePlace DEFAULT = new TablePlace(null, List.of(), true, false);
 
     private static final String IDENTIFIER = "[A-Za-z_][A-Za-z0-9_]{0,62}";
 
@@ -33,19 +34,24 @@ public record TablePlace(@Nullable String schema, List<String> alternatives, boo
             throw new IllegalArgumentException("'" + name + "' is not the name of a schema: letters, digits and _."
                     + " For another name, make it the schema of the pool's connections");
         }
-        return new TablePlace(name, alternatives, creates);
+        return new TablePlace(name, alternatives, creates, isPerTenant);
     }
 
     /** Returns a copy with one more alternative. */
     public TablePlace orInSchema(String name) {
         List<String> all = new ArrayList<>(alternatives);
         all.add(name);
-        return new TablePlace(schema, List.copyOf(all), creates);
+        return new TablePlace(schema, List.copyOf(all), creates, isPerTenant);
     }
 
     /** Returns a copy that creates no table. */
     public TablePlace neverCreating() {
-        return new TablePlace(schema, alternatives, false);
+        return new TablePlace(schema, alternatives, false, isPerTenant);
+    }
+
+    /** Returns a copy with a table in each schema. */
+    public TablePlace perTenant() {
+        return new TablePlace(schema, alternatives, creates, true);
     }
 
     /** Returns the name of a table with the schema that is set, unless it has its own. */

@@ -1,22 +1,17 @@
 package dev.regente.election.jdbc;
 
-import dev.regente.election.loop.Log;
 import java.lang.ref.WeakReference;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The library's tables in one {@code DataSource}. Each is looked up once, in the schemas that the first connection had, and created only
- * then. A second, empty table would admit old tokens and run slots again, and a pool hands out connections in whatever schema the
- * application has left them. Blocks; thread-safe.
- */
+/** The library's tables in one {@code DataSource}. Blocks; thread-safe. */
 public final class Tables {
     /** The name of the table for the slots of scheduled jobs, unless another is given. */
     public static final String SLOTS = "regente_slots";
@@ -24,11 +19,11 @@ public final class Tables {
     /** The most characters of a job's name in that table. */
     public static final int LONGEST_JOB_NAME = 100;
 
-    private static final Log LOG = Log.of(Tables.class);
     private static final Map<Key, Tables> ALL = new ConcurrentHashMap<>();
 
-    private final AtomicReference<@Nullable List<String>> searchPath = new AtomicReference<>();
-    /** By the name that the settings give. */
+    /** By URL and user. A URL may contain a password, so the keys are never shown. */
+    private final Map<List<?>, TenantTables> tenants = new ConcurrentHashMap<>();
+    /** The tables that follow no tenant, by the name that the settings give. */
     private final Map<String, Table> found = new ConcurrentHashMap<>();
 
     /** Makes the statement that creates a table. */
@@ -77,16 +72,24 @@ public final class Tables {
         Tables tables = of(database);
         String name = place.qualify(table);
         Table known = tables.found.get(name);
-        if (known != null) {
-            return known;
+        if (known == null) {
+            Table first = BorrowedConnection.call(
+                    database, connection -> tables.at(connection, place).find(connection, place, name, definition));
+            known = tables.found.computeIfAbsent(name, any -> first);
         }
-        Table first =
-                BorrowedConnection.call(database, connection -> tables.lookUp(connection, place, name, definition));
-        Table faster = tables.found.putIfAbsent(name, first);
-        if (faster == null) {
-            LOG.info("uses the table {}", first.name());
-        }
-        return faster == null ? first : faster;
+        return known;
+    }
+
+    /** Returns the tables in the database to which this connection leads. The {@code DataSource} may route others to other databases. */
+    public static TenantTables of(DataSource database, Connection connection, TablePlace place) throws SQLException {
+        return of(database).at(connection, place);
+    }
+
+    private TenantTables at(Connection connection, TablePlace place) throws SQLException {
+        DatabaseMetaData server = connection.getMetaData();
+        List<String> schemas = place.isPerTenant() ? Dialect.of(connection).searchPath(connection) : List.of();
+        return tenants.computeIfAbsent(
+                Arrays.asList(server.getURL(), server.getUserName(), schemas), any -> new TenantTables());
     }
 
     private static Tables of(DataSource database) {
@@ -97,85 +100,5 @@ public final class Tables {
         }
         ALL.keySet().removeIf(each -> each.refersTo(null));
         return ALL.computeIfAbsent(key, any -> new Tables());
-    }
-
-    private Table lookUp(Connection connection, TablePlace place, String name, Definition definition)
-            throws SQLException {
-        Dialect dialect = Dialect.of(connection);
-        List<String> present = dialect.searchPath(connection);
-        searchPath.compareAndSet(null, present);
-        boolean hasSchema = name.contains(".");
-        List<String> candidates = new ArrayList<>();
-        if (!hasSchema) {
-            searchPath.get().forEach(schema -> candidates.add(dialect.quote(schema) + "." + name));
-        }
-        if (candidates.isEmpty() || (dialect != Dialect.POSTGRESQL && present.equals(searchPath.get()))) {
-            // without a schema, the name may also be a synonym, or resolve in a default schema such as dbo
-            candidates.add(name);
-        }
-        if (!hasSchema) {
-            place.alternatives().forEach(schema -> candidates.add(dialect.quote(schema) + "." + name));
-        }
-        SQLException missing = null;
-        for (String candidate : candidates) {
-            SQLException why = whyMissing(connection, candidate);
-            if (why == null) {
-                return new Table(candidate);
-            }
-            missing = missing == null ? why : missing;
-        }
-        String home = candidates.get(0);
-        List<String> elsewhere = hasSchema ? List.of() : dialect.schemasWith(connection, name);
-        // another process may have created it just now
-        if (whyMissing(connection, home) != null) {
-            String hint = elsewhere.isEmpty()
-                    ? ""
-                    : ". The schema " + String.join(", ", elsewhere) + " has a table " + name
-                            + ": if that is the one to use, set the schema (inSchema, regente.schema)";
-            if (!place.creates()) {
-                throw failure("the table " + home + " does not exist, and is not created here" + hint, missing);
-            }
-            create(connection, home, definition.of(home, dialect), hint, missing);
-        }
-        return new Table(home);
-    }
-
-    /** Returns null if the table exists. Throws if the database does not say that it is missing. */
-    private static @Nullable SQLException whyMissing(Connection connection, String table) throws SQLException {
-        try {
-            Sql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);
-            return null;
-        } catch (SQLException e) {
-            if (Dialect.isMissingTable(e)) {
-                return e;
-            }
-            throw e;
-        }
-    }
-
-    private static void create(
-            Connection connection, String table, String definition, String hint, SQLException missing)
-            throws SQLException {
-        try {
-            Sql.update(connection, definition);
-        } catch (SQLException e) {
-            if (whyMissing(connection, table) == null) {
-                return; // another process was faster
-            }
-            throw failure(Sql.firstLine(missing) + " (an attempt to create it: " + Sql.firstLine(e) + ")" + hint, e);
-        }
-        if (hint.isEmpty()) {
-            LOG.info("has created the table {}", table);
-        } else {
-            LOG.warn("has created the table {}{}", table, hint);
-        }
-    }
-
-    private static SQLException failure(String message, SQLException cause) {
-        return new SQLException(
-                message + ". To create the tables yourself, see docs/library/database.md",
-                cause.getSQLState(),
-                cause.getErrorCode(),
-                cause);
     }
 }

@@ -3,6 +3,7 @@ package dev.regente.election.jdbc;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,11 @@ public final class Transaction {
 
     /** The library's part of a transaction. */
     public interface Claim {
+        /** Does what must precede the transaction, and returns its {@link IdleLimit}; null for none. */
+        default @Nullable Duration prepare(Connection connection) throws SQLException {
+            return null;
+        }
+
         /** Writes or locks a row, or throws so that the work does not begin. */
         void make(Connection connection) throws SQLException;
 
@@ -44,7 +50,7 @@ public final class Transaction {
         try (BorrowedConnection borrowed = BorrowedConnection.outsideTransaction(database)) {
             try {
                 Connection connection = borrowed.connection();
-                borrowed.begin();
+                borrowed.begin(claim.prepare(connection));
                 claim.make(connection);
                 BorrowedConnection.Work<Boolean> isSame = mark(connection, claim);
                 T result = work.run(connection);

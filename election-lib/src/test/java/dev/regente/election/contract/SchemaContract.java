@@ -83,6 +83,23 @@ abstract class SchemaContract {
     }
 
     @Test
+    void guardWithSchemaPerTenantKeepsTheirTokensApart() throws Exception {
+        JdbcGuard perTenant = guard.schemaPerTenant();
+        try (Connection only = database.connect()) {
+            DataSource pool = FaultyDataSource.sharing(only);
+            perTenant.prepare(pool);
+            perTenant.seal(pool, 50);
+            database.switchToTenant(only);
+            perTenant.prepare(pool);
+            perTenant.seal(pool, 7);
+            assertThatThrownBy(() -> perTenant.seal(pool, 6)).hasMessageContaining("has seen 7");
+        }
+        assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(50);
+        assertThat(database.number("SELECT token FROM " + Database.TENANT + ".regente_fencing"))
+                .isEqualTo(7);
+    }
+
+    @Test
     void vanishedTablesAreNamedAndNotCreatedAgain() throws Exception {
         database.sealedGuard(50);
         JdbcSlots slots = SlotStore.inDatabase(database.pool);

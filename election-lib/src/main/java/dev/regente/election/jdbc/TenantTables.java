@@ -1,0 +1,136 @@
+package dev.regente.election.jdbc;
+
+import dev.regente.election.jdbc.Tables.Definition;
+import dev.regente.election.loop.Log;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The tables behind one URL and user of a {@code DataSource}. Each is looked up once, in the schemas that the first connection had, and
+ * created only then. A second, empty table would admit old tokens and run slots again, and a pool hands out connections in whatever schema
+ * the application has left them. Blocks; thread-safe.
+ */
+public final class TenantTables {
+    private static final Log LOG = Log.of(Tables.class);
+
+    private final AtomicReference<@Nullable List<String>> searchPath = new AtomicReference<>();
+    private final Map<String, Table> found = new ConcurrentHashMap<>();
+    private volatile boolean hasWarned;
+
+    TenantTables() {}
+
+    /** Returns the table of a guard, or null if it has not been looked up. Warns once if the connection has another schema than the first. */
+    public @Nullable Table known(Connection connection, String name) throws SQLException {
+        Table known = found.get(name);
+        if (known != null && !hasWarned && !name.contains(".")) {
+            List<String> present = Dialect.of(connection).searchPath(connection);
+            if (!present.equals(searchPath.get())) {
+                hasWarned = true;
+                LOG.warn(
+                        "a connection has the schema {}, and a guard keeps to the table {}, which it found first. If each tenant"
+                                + " has a schema with a table of its own, use JdbcGuard.schemaPerTenant(). If all share one table,"
+                                + " name its schema (inSchema, regente.schema)",
+                        present,
+                        known.name());
+            }
+        }
+        return known;
+    }
+
+    /** Returns a table as {@link Tables#find} does, on a connection in auto-commit mode. */
+    public Table find(Connection connection, TablePlace place, String name, Definition definition) throws SQLException {
+        if (!found.containsKey(name)) {
+            Table first = lookUp(connection, place, name, definition);
+            if (found.putIfAbsent(name, first) == null) {
+                LOG.info("uses the table {}", first.name());
+            }
+        }
+        return found.get(name);
+    }
+
+    private Table lookUp(Connection connection, TablePlace place, String name, Definition definition)
+            throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        List<String> present = dialect.searchPath(connection);
+        searchPath.compareAndSet(null, present);
+        boolean hasSchema = name.contains(".");
+        List<String> candidates = new ArrayList<>();
+        if (!hasSchema) {
+            searchPath.get().forEach(schema -> candidates.add(dialect.quote(schema) + "." + name));
+        }
+        if (candidates.isEmpty() || (dialect != Dialect.POSTGRESQL && present.equals(searchPath.get()))) {
+            // without a schema, the name may also be a synonym, or resolve in a default schema such as dbo
+            candidates.add(name);
+        }
+        if (!hasSchema) {
+            place.alternatives().forEach(schema -> candidates.add(dialect.quote(schema) + "." + name));
+        }
+        SQLException missing = null;
+        for (String candidate : candidates) {
+            SQLException why = whyMissing(connection, candidate);
+            if (why == null) {
+                return new Table(candidate);
+            }
+            missing = missing == null ? why : missing;
+        }
+        String home = candidates.get(0);
+        List<String> elsewhere = hasSchema ? List.of() : dialect.schemasWith(connection, name);
+        // another process may have created it just now
+        if (whyMissing(connection, home) != null) {
+            String hint = elsewhere.isEmpty()
+                    ? ""
+                    : ". The schema " + String.join(", ", elsewhere) + " has a table " + name
+                            + ": if that is the one to use, set the schema (inSchema, regente.schema)";
+            if (!place.creates()) {
+                throw failure("the table " + home + " does not exist, and is not created here" + hint, missing);
+            }
+            create(connection, home, definition.of(home, dialect), hint, missing);
+        }
+        return new Table(home);
+    }
+
+    /** Returns null if the table exists. Throws if the database does not say that it is missing. */
+    private static @Nullable SQLException whyMissing(Connection connection, String table) throws SQLException {
+        try {
+            Sql.query(connection, "SELECT 1 FROM " + table + " WHERE 1 = 0", row -> true);
+            return null;
+        } catch (SQLException e) {
+            if (Dialect.isMissingTable(e)) {
+                return e;
+            }
+            throw e;
+        }
+    }
+
+    private static void create(
+            Connection connection, String table, String definition, String hint, SQLException missing)
+            throws SQLException {
+        try {
+            Sql.update(connection, definition);
+        } catch (SQLException e) {
+            if (whyMissing(connection, table) == null) {
+                return; // another process was faster
+            }
+            throw failure(Sql.firstLine(missing) + " (an attempt to create it: " + Sql.firstLine(e) + ")" + hint, e);
+        }
+        if (hint.isEmpty()) {
+            LOG.info("has created the table {}", table);
+        } else {
+            LOG.warn("has created the table {}{}", table, hint);
+        }
+    }
+
+    private static SQLException failure(String message, SQLException cause) {
+        return new SQLException(
+                message + ". To create the tables yourself, see docs/library/database.md",
+                cause.getSQLState(),
+                cause.getErrorCode(),
+                cause);
+    }
+}
