@@ -1,28 +1,33 @@
 package dev.regente.election.spring;
 
-import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.support.DefaultLifecycleProcessor;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
  * Finds the {@link LeaderOnly} beans and the containers of {@code regente.listeners}, and keeps Spring from starting them. It does so in
  * the first phase of the start: registries have their containers by then, and have not started them.
  */
-final class ComponentFinder implements SmartLifecycle {
+final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
+    private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
     private final List<String> listenerIds;
+    private final Duration timeout;
     private volatile List<LeaderOnlyComponent> components = List.of();
     private volatile boolean hasSearched;
 
@@ -42,9 +47,11 @@ final class ComponentFinder implements SmartLifecycle {
         }
     }
 
-    ComponentFinder(ConfigurableListableBeanFactory beans, List<String> listenerIds) {
-        this.beans = beans;
+    ComponentFinder(ConfigurableApplicationContext context, List<String> listenerIds, Duration timeout) {
+        this.context = context;
+        this.beans = context.getBeanFactory();
         this.listenerIds = listenerIds;
+        this.timeout = timeout;
     }
 
     /** Returns the components in the order of their start. */
@@ -54,37 +61,68 @@ final class ComponentFinder implements SmartLifecycle {
 
     private static List<String> annotatedNames(ConfigurableListableBeanFactory beans) {
         return Stream.of(beans.getBeanDefinitionNames())
-                .filter(name -> !beans.getBeanDefinition(name).isAbstract() && !name.startsWith("scopedTarget."))
+                .filter(name -> !beans.getBeanDefinition(name).isAbstract())
                 .filter(name -> beans.findAnnotationOnBean(name, LeaderOnly.class, false) != null)
+                .map(ComponentFinder::publicName)
+                .distinct()
                 .toList();
+    }
+
+    /** A bean of a scope such as {@code refresh} has two names: the public one of its proxy, and that of the proxy's target. */
+    private static String publicName(String name) {
+        return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+    }
+
+    private String targetName(String name) {
+        String target = ScopedProxyUtils.getTargetBeanName(name);
+        return beans.containsBeanDefinition(target) ? target : name;
     }
 
     @Override
     public void start() {
+        List<String> names = annotatedNames(beans);
         List<LeaderOnlyComponent> found =
-                new ArrayList<>(annotatedNames(beans).stream().map(this::bean).toList());
+                new ArrayList<>(names.stream().map(this::bean).toList());
         // a bean is complete only after those that it depends on
         List<String> created = List.of(beans.getSingletonNames());
         found.sort(Comparator.comparingInt(each -> created.indexOf(each.name())));
-        listenerIds.stream().distinct().forEach(id -> found.addAll(containers(id)));
+        for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : containers()) {
+            container.takeOver();
+            context.addApplicationListener(container);
+            found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of(), timeout));
+        }
         found.sort(Comparator.comparingInt(LeaderOnlyComponent::phase));
         components = List.copyOf(found);
         if (!found.isEmpty()) {
-            // also beans of their own phase start before the components, and stop after them
-            Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
-                    .filter(name -> !name.equals(LeaderOnlyComponents.BEAN_NAME))
-                    .forEach(name -> beans.registerDependentBean(name, LeaderOnlyComponents.BEAN_NAME));
+            orderAfterOtherBeans(names);
         }
         hasSearched = true;
     }
 
+    /**
+     * Lets also the beans of their own phase start before the components, and stop after them. Spring starts whatever a bean depends on, so
+     * this is limited to what it would start without Regente: beans that start automatically, and those that a component uses.
+     */
+    private void orderAfterOtherBeans(List<String> componentNames) {
+        Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
+                .filter(name -> !name.equals(LeaderOnlyComponents.BEAN_NAME) && !componentNames.contains(name))
+                .filter(name -> components.stream().anyMatch(each -> each.uses(name))
+                        || (beans.isTypeMatch(name, SmartLifecycle.class)
+                                && beans.getBean(name, SmartLifecycle.class).isAutoStartup()))
+                .forEach(name -> beans.registerDependentBean(name, LeaderOnlyComponents.BEAN_NAME));
+    }
+
     private LeaderOnlyComponent bean(String name) {
-        if (!(beans.getBean(name) instanceof Lifecycle bean) || !beans.isSingleton(name)) {
+        String target = targetName(name);
+        if (!(beans.getBean(target) instanceof Lifecycle bean)
+                || !beans.isSingleton(name)
+                || beans.getBean(target) != bean) {
             throw new SettingException(
                     "the bean '" + name + "' is @LeaderOnly, and is not a singleton with a lifecycle",
-                    "implement SmartLifecycle, or put the annotation on its methods");
+                    "implement SmartLifecycle, or put the annotation on its methods; for a message listener use"
+                            + " regente.listeners");
         }
-        if (!beans.findAnnotationOnBean(name, LeaderOnly.class).group().isEmpty()) {
+        if (!beans.findAnnotationOnBean(target, LeaderOnly.class).group().isEmpty()) {
             throw new SettingException(
                     "the component '" + name + "' has a group, and only scheduled methods can",
                     "remove it; for another leader, run the component in an application with another regente.cluster");
@@ -94,51 +132,50 @@ final class ComponentFinder implements SmartLifecycle {
             throw new SettingException(
                     "this application's lifecycleProcessor would start the @LeaderOnly bean '" + name
                             + "' on every node",
-                    "let its isAutoStartup() return false");
+                    "put @LeaderOnly on its @Bean method if that returns an interface; otherwise let its isAutoStartup()"
+                            + " return false");
         }
-        return new LeaderOnlyComponent(name, bean);
+        Supplier<Lifecycle> source = target.equals(name) ? () -> bean : () -> (Lifecycle) beans.getBean(target);
+        return new LeaderOnlyComponent(name, source, List.of(beans.getDependenciesForBean(target)), timeout);
     }
 
-    /** The registries of JMS, Kafka and AMQP have the same methods, and no common type for them. */
-    private List<LeaderOnlyComponent> containers(String id) {
-        List<LeaderOnlyComponent> found = new ArrayList<>();
-        Set<String> known = new TreeSet<>();
-        for (Object registry :
-                beans.getBeansOfType(SmartLifecycle.class, false, false).values()) {
-            Method ids = ClassUtils.getMethodIfAvailable(registry.getClass(), "getListenerContainerIds");
-            Method get = ClassUtils.getMethodIfAvailable(registry.getClass(), "getListenerContainer", String.class);
-            if (ids != null && get != null && invoke(ids, registry) instanceof Collection<?> all) {
-                all.forEach(each -> known.add(String.valueOf(each)));
-                if (invoke(get, registry, id) instanceof SmartLifecycle container) {
-                    switchOffAutoStartup(id, container);
-                    found.add(new LeaderOnlyComponent(id, container));
-                }
+    /** Returns all containers of the listeners in {@code regente.listeners}. */
+    private Set<ListenerContainer> containers() {
+        Set<ListenerContainer> found = new LinkedHashSet<>();
+        List<ListenerContainer> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
+                .flatMap(registry -> ListenerContainer.allIn(registry).stream())
+                .sorted(Comparator.comparing(ListenerContainer::id))
+                .toList();
+        for (String id : listenerIds) {
+            List<ListenerContainer> named =
+                    all.stream().filter(each -> each.id().equals(id)).toList();
+            if (named.isEmpty()) {
+                throw new SettingException(
+                        "regente.listeners names '" + id + "', and the listener containers have the ids "
+                                + all.stream().map(ListenerContainer::id).toList(),
+                        "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
+                                + "\", ...). A @KafkaListener also needs idIsGroup = false, or the id becomes its consumer"
+                                + " group and its offsets are lost");
             }
-        }
-        if (found.isEmpty()) {
-            throw new SettingException(
-                    "regente.listeners names '" + id + "', and the listener containers have the ids " + known,
-                    "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
-                            + "\", ...)");
+            found.addAll(named);
+            all.stream().filter(each -> named.stream().anyMatch(each::runsWith)).forEach(found::add);
         }
         return found;
     }
 
-    private static void switchOffAutoStartup(String id, SmartLifecycle container) {
-        Method setter = ClassUtils.getMethodIfAvailable(container.getClass(), "setAutoStartup", boolean.class);
-        if (setter != null) {
-            invoke(setter, container, false);
-        }
-        if (container.isAutoStartup()) {
+    /** Refuses a component that is created after the search, because its definition did not show its class. It would never start. */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (hasSearched
+                && beans.containsBeanDefinition(name)
+                && AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), LeaderOnly.class)
+                && components.stream().noneMatch(each -> each.name().equals(publicName(name)))) {
             throw new SettingException(
-                    "the listener container '" + id + "' would start on every node",
-                    "switch off autoStartup in its factory");
+                    "the @LeaderOnly bean '" + publicName(name)
+                            + "' is created after the application's start, and would" + " never run",
+                    "put @LeaderOnly on its @Bean method, or let that method return the bean's class");
         }
-    }
-
-    private static Object invoke(Method method, Object target, Object... arguments) {
-        ReflectionUtils.makeAccessible(method);
-        return ReflectionUtils.invokeMethod(method, target, arguments);
+        return bean;
     }
 
     @Override

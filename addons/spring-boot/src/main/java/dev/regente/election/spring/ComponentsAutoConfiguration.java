@@ -11,7 +11,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.Environment;
 
@@ -20,25 +22,29 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean(LeaderOnlyJobs.class)
 public class ComponentsAutoConfiguration {
 
-    /** Replaces that of Spring Boot, only in an application with such beans. */
-    @Bean
+    /** The condition is on a class because on a method Spring Boot before 3.4 also demands a bean of the return type. */
+    @Configuration(proxyBeanMethods = false)
     @ConditionalOnBean(annotation = LeaderOnly.class, search = SearchStrategy.CURRENT)
-    @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
-    DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
-        DefaultLifecycleProcessor processor = new ComponentFinder.Processor(beans);
-        processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
-                .read("spring.lifecycle.timeout-per-shutdown-phase", Bindable.of(Duration.class))
-                .orElse(Duration.ofSeconds(30))
-                .toMillis());
-        return processor;
+    static class WithAnnotatedBeans {
+        /** Replaces that of Spring Boot. */
+        @Bean
+        @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
+        DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
+            DefaultLifecycleProcessor processor = new ComponentFinder.Processor(beans);
+            processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
+                    .read("spring.lifecycle.timeout-per-shutdown-phase", Bindable.of(Duration.class))
+                    .orElse(Duration.ofSeconds(30))
+                    .toMillis());
+            return processor;
+        }
     }
 
     @Bean
-    ComponentFinder regenteComponentFinder(ConfigurableListableBeanFactory beans, Environment environment) {
-        List<String> ids = new NodeSettings(environment)
-                .read("regente.listeners", Bindable.listOf(String.class))
+    static ComponentFinder regenteComponentFinder(ConfigurableApplicationContext context) {
+        NodeSettings settings = new NodeSettings(context.getEnvironment());
+        List<String> ids = settings.read("regente.listeners", Bindable.listOf(String.class))
                 .orElse(List.of());
-        return new ComponentFinder(beans, ids);
+        return new ComponentFinder(context, ids, settings.stopTimeout());
     }
 
     @Bean(LeaderOnlyComponents.BEAN_NAME)

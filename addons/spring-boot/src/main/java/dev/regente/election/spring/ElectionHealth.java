@@ -5,9 +5,10 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.Health;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
@@ -38,13 +39,22 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         return of(election, known ? Optional.empty() : Optional.of("no leader is known"));
     }
 
-    /** Returns this answer, or one that is down for a reason of the components. */
-    ElectionHealth and(
-            ObjectProvider<LeaderOnlyComponents> components, Function<LeaderOnlyComponents, Optional<String>> whyDown) {
-        return new ElectionHealth(
-                trouble.or(
-                        () -> Optional.ofNullable(components.getIfAvailable()).flatMap(whyDown)),
-                details);
+    /** Returns this answer, or one that is down because a component does not stop. */
+    ElectionHealth andComponentsStop(@Nullable LeaderOnlyComponents components) {
+        return components == null ? this : new ElectionHealth(trouble.or(components::whyStuck), details);
+    }
+
+    /** Returns this answer, or one that is down because a component has failed. One that has merely ended is only a detail. */
+    ElectionHealth andComponentsRun(@Nullable LeaderOnlyComponents components) {
+        if (components == null) {
+            return this;
+        }
+        Map<String, Object> all = new LinkedHashMap<>(details);
+        List<String> ended = components.ended();
+        if (!ended.isEmpty()) {
+            all.put("stoppedComponents", ended);
+        }
+        return new ElectionHealth(trouble.or(components::whyNotRunning), all);
     }
 
     private static ElectionHealth of(LeaderElection election, Optional<String> trouble) {

@@ -18,7 +18,7 @@ public class HealthForBoot3 {
             ObjectProvider<LeaderElection> election,
             LeaderOnlyJobs jobs,
             ObjectProvider<LeaderOnlyComponents> components) {
-        return () -> health(ElectionHealth.live(election, jobs).and(components, LeaderOnlyComponents::whyStuck));
+        return () -> health(ElectionHealth.live(election, jobs).andComponentsStop(components.getIfAvailable()));
     }
 
     @Bean
@@ -28,7 +28,7 @@ public class HealthForBoot3 {
 
     @Bean
     HealthIndicator electionJobsHealthIndicator(LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components) {
-        return () -> health(ElectionHealth.jobs(jobs).and(components, LeaderOnlyComponents::whyNotRunning));
+        return () -> health(ElectionHealth.jobs(jobs).andComponentsRun(components.getIfAvailable()));
     }
 
     private static Health health(ElectionHealth state) {

@@ -1,29 +1,54 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.observe.QueuedLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * A bean or listener container that runs on the leader. Each start and stop has a thread of its own, so that one that hangs holds up
- * neither the election nor the stop of other components. Used by one thread at a time.
+ * A bean or listener container that runs on the leader. In each leadership a thread of its own starts, watches and stops it, so that a
+ * call that hangs holds up neither the election nor the stop of other components. One thread at a time controls it; any may ask for its
+ * health.
  */
 final class LeaderOnlyComponent {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final String name;
-    private final Lifecycle bean;
-    private CompletableFuture<Void> started = CompletableFuture.completedFuture(null);
-    private @Nullable Thread starter;
-    /** Null from a start until the next stop begins. */
-    private @Nullable CompletableFuture<Void> stopped = started;
+    /** Returns the bean, which is another object after each refresh of its scope. */
+    private final Supplier<Lifecycle> source;
 
-    LeaderOnlyComponent(String name, Lifecycle bean) {
+    private final List<String> dependencies;
+    private final Duration timeout;
+
+    /** The object that was started last, and so must be stopped. */
+    private volatile Lifecycle bean;
+
+    private volatile CountDownLatch stopRequest = new CountDownLatch(0);
+    private volatile boolean hasStarted;
+    private volatile boolean hasEnded;
+    private volatile @Nullable String failure;
+    private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
+    /** The thread that is in the bean's start and has not been interrupted. Guarded by this, as is the time. */
+    private @Nullable Thread starter;
+
+    private long startBegan;
+
+    LeaderOnlyComponent(String name, Supplier<Lifecycle> source, List<String> dependencies, Duration timeout) {
         this.name = name;
-        this.bean = bean;
+        this.source = source;
+        this.dependencies = dependencies;
+        this.timeout = timeout;
+        this.bean = source.get();
     }
 
     String name() {
@@ -34,28 +59,167 @@ final class LeaderOnlyComponent {
         return bean instanceof Phased phased ? phased.getPhase() : 0;
     }
 
-    CompletableFuture<Void> start() {
-        CompletableFuture<Void> result = new CompletableFuture<>();
-        started = result;
-        stopped = null;
-        starter = call("start", result, () -> {
-            bean.start();
-            result.complete(null);
-        });
-        return result;
+    boolean uses(String beanName) {
+        return dependencies.contains(beanName);
     }
 
-    /** Begins to stop, after a start that is in progress. Does nothing if it has begun already. */
-    void stop(Runnable onEnd) {
-        if (stopped != null) {
-            return;
+    /** Whether it should run: its start has been requested, and its stop has not. */
+    boolean isWanted() {
+        return stopRequest.getCount() > 0;
+    }
+
+    /** Whether a start has succeeded in this leadership. */
+    boolean hasStarted() {
+        return isWanted() && hasStarted;
+    }
+
+    /** Whether the bean has finished or was stopped by others, and is left alone. */
+    boolean hasEnded() {
+        return isWanted() && hasEnded;
+    }
+
+    /** Returns the error that keeps the bean from running although it should. */
+    Optional<String> failure() {
+        return isWanted() ? Optional.ofNullable(failure) : Optional.empty();
+    }
+
+    /** Whether the stop is complete. After one that threw, the bean says whether it still runs. */
+    boolean hasStopped() {
+        return isComplete(stopped);
+    }
+
+    private boolean isComplete(CompletableFuture<Void> stop) {
+        return stop.isDone() && !(stop.isCompletedExceptionally() && bean.isRunning());
+    }
+
+    /** Begins to start the bean, and tries again after each failure until {@link #stop}. Only for a component that has stopped. */
+    void start(Runnable onChange) {
+        hasStarted = false;
+        hasEnded = false;
+        failure = null;
+        stopRequest = new CountDownLatch(1);
+        launch(onChange);
+    }
+
+    /** Begins to stop, after a start that is in progress. */
+    void stop() {
+        stopRequest.countDown();
+    }
+
+    /** Stops a bean that others have started, as a registry does with all its containers when its context starts again. */
+    void stopIfStartedByOthers(Runnable onChange) {
+        if (hasStopped() && bean.isRunning()) {
+            LOG.warn("{} was started by others than the election, and is stopped", name);
+            launch(onChange);
         }
-        CompletableFuture<Void> start = started;
+    }
+
+    synchronized void interruptStart() {
+        if (starter != null) {
+            starter.interrupt();
+            starter = null;
+        }
+    }
+
+    synchronized void interruptOverdueStart() {
+        if (starter != null && isOver(timeout, startBegan)) {
+            failure = name + " has not started within regente.stop-timeout, " + timeout.toMillis() + " ms";
+            LOG.error("{}", failure);
+            interruptStart();
+        }
+    }
+
+    private void launch(Runnable onChange) {
+        CompletableFuture<Void> launched = new CompletableFuture<>();
+        // runs on the thread that completes the future
+        stopped = launched.thenCompose(nothing -> runUntilStop(onChange));
+        var unused = stopped.whenComplete((nothing, thrown) -> onChange.run());
+        new Thread(() -> launched.complete(null), "regente-component-" + name).start();
+    }
+
+    /** Runs the bean, and runs it again after a failure or a refresh, until its stop is requested. Returns that stop. */
+    private CompletableFuture<Void> runUntilStop(Runnable onChange) {
+        long pauseSeconds = 0;
+        while (isWanted()) {
+            long began = System.nanoTime();
+            runOnce(onChange);
+            if (!isWanted()) {
+                break;
+            }
+            onChange.run();
+            boolean isNewFault = pauseSeconds == 0 || (hasStarted && isOver(LONGEST_PAUSE, began));
+            pauseSeconds = isNewFault ? 1 : Math.min(2 * pauseSeconds, LONGEST_PAUSE.toSeconds());
+            CompletableFuture<Void> stop = stopBean();
+            while (!isComplete(stop)) {
+                hasEnded = true;
+                if (awaitStopRequest(POLL)) {
+                    return stop;
+                }
+            }
+            if (failure != null) {
+                LOG.warn("{}: the next start is in {} s, if this node leads then", failure, pauseSeconds);
+                awaitStopRequest(Duration.ofSeconds(pauseSeconds));
+            }
+        }
+        return stopBean();
+    }
+
+    /** Starts the bean, and waits until it fails, is refreshed or must stop. */
+    private void runOnce(Runnable onChange) {
+        try {
+            startBean();
+            hasStarted = true;
+            onChange.run();
+            long began = System.nanoTime();
+            while (!awaitStopRequest(POLL) && source.get() == bean && !hasFatalError()) {
+                // some beans say that they run only a moment after their start
+                noteEnd(isOver(Duration.ofSeconds(1), began) && !bean.isRunning());
+            }
+        } catch (Throwable e) {
+            LOG.error("the start of {} failed", name, e);
+            failure = "the start of " + name + " failed";
+        }
+    }
+
+    private void startBean() {
+        synchronized (this) {
+            starter = Thread.currentThread();
+            startBegan = System.nanoTime();
+        }
+        try {
+            bean = source.get();
+            bean.start();
+            failure = null;
+            hasEnded = false;
+        } finally {
+            synchronized (this) {
+                starter = null;
+                // an interrupt was meant for the start, not for the stop
+                Thread.interrupted();
+            }
+        }
+    }
+
+    private boolean hasFatalError() {
+        String error = bean instanceof ListenerContainer container ? container.fatalError() : null;
+        if (error != null) {
+            failure = name + " has stopped after a fatal error (" + error + ")";
+        }
+        return error != null;
+    }
+
+    private void noteEnd(boolean ended) {
+        if (ended && !hasEnded) {
+            LOG.warn("{} has stopped although this node leads. It stays so unless it reports a fatal error", name);
+        }
+        boolean isError = ended && bean instanceof ListenerContainer container && container.hasStoppedAbnormally();
+        failure = isError ? name + " was stopped because of an error" : null;
+        hasEnded = ended;
+    }
+
+    private CompletableFuture<Void> stopBean() {
         CompletableFuture<Void> result = new CompletableFuture<>();
-        stopped = result;
-        var unused = result.whenComplete((nothing, failure) -> onEnd.run());
-        call("stop", result, () -> {
-            start.exceptionally(failure -> null).join();
+        try {
             if (!bean.isRunning()) {
                 result.complete(null);
             } else if (bean instanceof SmartLifecycle smart) {
@@ -64,40 +228,23 @@ final class LeaderOnlyComponent {
                 bean.stop();
                 result.complete(null);
             }
-        });
+        } catch (Throwable e) {
+            LOG.error("the stop of {} failed", name, e);
+            result.completeExceptionally(e);
+        }
+        return result;
     }
 
-    void interruptStart() {
-        if (starter != null && !started.isDone()) {
-            starter.interrupt();
-            starter = null;
+    private boolean awaitStopRequest(Duration atMost) {
+        try {
+            return stopRequest.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            // only a stop request ends this thread: a bean may have left its own interrupt behind
+            return !isWanted();
         }
     }
 
-    /** Whether the stop is complete. After one that threw, the bean says whether it still runs. */
-    boolean hasStopped() {
-        return stopped != null && stopped.isDone() && !(stopped.isCompletedExceptionally() && bean.isRunning());
-    }
-
-    /** Notices that others have started the bean, as a registry does with all its containers when its context starts again. */
-    void noticeStart() {
-        if (hasStopped() && bean.isRunning()) {
-            LOG.warn("{} was started by others than the election, and is stopped", name);
-            stopped = null;
-        }
-    }
-
-    private Thread call(String method, CompletableFuture<Void> result, Runnable call) {
-        Runnable guarded = () -> {
-            try {
-                call.run();
-            } catch (Throwable e) {
-                LOG.error("the {} of {} failed", method, name, e);
-                result.completeExceptionally(e);
-            }
-        };
-        Thread thread = new Thread(guarded, "regente-" + method + "-" + name);
-        thread.start();
-        return thread;
+    static boolean isOver(Duration time, long beganNanos) {
+        return System.nanoTime() - beganNanos >= TimeUnit.NANOSECONDS.convert(time);
     }
 }

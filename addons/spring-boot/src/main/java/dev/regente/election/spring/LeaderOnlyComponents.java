@@ -1,5 +1,7 @@
 package dev.regente.election.spring;
 
+import static dev.regente.election.spring.LeaderOnlyComponent.isOver;
+
 import dev.regente.election.Election;
 import dev.regente.election.Eligibility;
 import dev.regente.election.Lead;
@@ -11,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,8 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     /** Not every election announces its changes: a fake one in a test does not. */
     private static final Duration POLL = Duration.ofMillis(100);
 
-    private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(1);
-    private static final Duration LONGEST_BACK_OFF = Duration.ofMinutes(1);
+    /** Long enough for an election among nodes that are connected. */
+    private static final Duration STEP_DOWN = Duration.ofSeconds(2);
 
     private final ComponentFinder finder;
     private final ObjectProvider<LeaderElection> elections;
@@ -42,14 +43,13 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
 
     private volatile boolean running;
     private volatile @Nullable Thread thread;
-    /** Why the last start failed, until the next one is due. */
-    private volatile @Nullable String failure;
     /** Names the components whose stop is overdue. */
     private volatile @Nullable String stuck;
-    /** The leadership in which all components have started, or null. */
+    /** The leadership in which all components that can start have started, or null. */
     private volatile @Nullable Lead startedIn;
 
-    private Duration backOff = FIRST_BACK_OFF;
+    /** Whether this node has stepped down for a failed start, and no leadership has started all components since. */
+    private boolean hasSteppedDown;
 
     LeaderOnlyComponents(
             ComponentFinder finder, ObjectProvider<LeaderElection> elections, JobGroup group, Duration timeout) {
@@ -74,7 +74,17 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     }
 
     Optional<String> whyNotRunning() {
-        return whyStuck().or(() -> Optional.ofNullable(failure));
+        return whyStuck().or(() -> finder.components().stream()
+                .flatMap(each -> each.failure().stream())
+                .reduce((first, second) -> first + "; " + second));
+    }
+
+    /** Returns the components that have finished or were stopped by others, although this node leads. */
+    List<String> ended() {
+        return finder.components().stream()
+                .filter(LeaderOnlyComponent::hasEnded)
+                .map(LeaderOnlyComponent::name)
+                .toList();
     }
 
     /** A leader whose component does not stop keeps its leadership, so that no other node starts the same; but it gets no new one. */
@@ -120,23 +130,24 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     }
 
     private void step(LeaderElection election) throws InterruptedException {
-        finder.components().forEach(LeaderOnlyComponent::noticeStart);
+        finder.components().forEach(each -> each.stopIfStartedByOthers(this::wake));
         stopAll(null);
         Lead lead = election.lead().orElse(null);
         if (lead == null || !group.work().begin(String.join(", ", names()))) {
             return;
         }
+        boolean mayStepDown = !hasSteppedDown
+                && election instanceof Election real
+                && real.config().safety() != Safety.CLASSIC;
+        boolean stepsDown;
         try {
-            failure = startAll(lead);
-            while (failure == null && isWanted(lead)) {
-                awaitChange(lead);
-            }
+            stepsDown = !runAll(lead, mayStepDown);
             stopAll(lead);
         } finally {
             group.work().end();
         }
-        if (failure != null) {
-            giveUp(election, lead);
+        if (stepsDown && lead.isValid()) {
+            stepDown((Election) election, lead);
         }
     }
 
@@ -144,30 +155,37 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         return running && lead.isValid() && !group.work().isPaused();
     }
 
-    /** Starts one component after the other, for as long as they are wanted. Returns why one has failed, or null. */
-    private @Nullable String startAll(Lead lead) throws InterruptedException {
-        for (LeaderOnlyComponent component : finder.components()) {
-            if (!isWanted(lead)) {
-                return null;
+    /**
+     * Starts one component after the other, and blocks for as long as they are wanted. A component that cannot start holds up only those
+     * that depend on it.
+     *
+     * @return false if it has ended early, because {@code mayStepDown} is set and a component cannot start
+     */
+    private boolean runAll(Lead lead, boolean mayStepDown) throws InterruptedException {
+        List<LeaderOnlyComponent> all = finder.components();
+        while (isWanted(lead)) {
+            all.forEach(LeaderOnlyComponent::interruptOverdueStart);
+            List<LeaderOnlyComponent> missing =
+                    all.stream().filter(each -> !each.hasStarted()).toList();
+            if (missing.isEmpty()) {
+                hasSteppedDown = false;
             }
-            long began = System.nanoTime();
-            CompletableFuture<Void> start = component.start();
-            var unused = start.whenComplete((nothing, thrown) -> wake());
-            while (!start.isDone() && isWanted(lead)) {
-                if (isOver(timeout, began)) {
-                    component.interruptStart();
-                    return component.name() + " has not started within regente.stop-timeout, " + timeout.toMillis()
-                            + " ms";
-                }
-                awaitChange(lead);
+            long trying = missing.stream().filter(LeaderOnlyComponent::isWanted).count();
+            long failed =
+                    missing.stream().filter(each -> each.failure().isPresent()).count();
+            if (failed > 0 && mayStepDown) {
+                return false;
             }
-            if (start.isCompletedExceptionally()) {
-                return "the start of " + component.name() + " failed";
+            if (trying == failed) {
+                missing.stream()
+                        .filter(each ->
+                                !each.isWanted() && missing.stream().noneMatch(other -> each.uses(other.name())))
+                        .findFirst()
+                        .ifPresentOrElse(next -> next.start(this::wake), () -> startedIn = lead);
             }
+            awaitChange(lead);
         }
-        startedIn = lead;
-        backOff = FIRST_BACK_OFF;
-        return null;
+        return true;
     }
 
     /** Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have stopped. */
@@ -190,7 +208,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
             if (lead == null || !lead.isValid() || stuck != null) {
                 left.forEach(this::stopAtOnce);
             } else {
-                left.get(0).stop(this::wake);
+                left.get(0).stop();
             }
             awaitChange(lead);
             left.removeIf(LeaderOnlyComponent::hasStopped);
@@ -199,27 +217,19 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     }
 
     private void stopAtOnce(LeaderOnlyComponent component) {
+        component.stop();
         component.interruptStart();
-        component.stop(this::wake);
     }
 
-    /** Lets another node try after a failed start, and waits before this one does again. */
-    private void giveUp(LeaderElection election, Lead lead) throws InterruptedException {
-        LOG.warn("{}: this node tries again in {} s, unless another one leads then", failure, backOff.toSeconds());
-        if (lead.isValid() && election instanceof Election real && real.config().safety() != Safety.CLASSIC) {
-            group.endWith(lead);
-            real.stepDown(backOff);
-        }
-        long began = System.nanoTime();
-        while (running && !isOver(backOff, began)) {
-            awaitChange(null);
-        }
-        backOff = Collections.min(List.of(backOff.multipliedBy(2), LONGEST_BACK_OFF));
-        failure = null;
-    }
-
-    private static boolean isOver(Duration time, long beganNanos) {
-        return System.nanoTime() - beganNanos >= TimeUnit.NANOSECONDS.convert(time);
+    /** Lets another node try after a failed start. Doing so again and again would stop the jobs of a node that has no successor. */
+    private void stepDown(Election election, Lead lead) {
+        LOG.warn(
+                "a component cannot start, so this node steps down once. If it is elected again, it keeps the leadership");
+        hasSteppedDown = true;
+        group.endWith(lead);
+        // followers without a connection to this node read the lease store three or four times in a lease
+        Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;
+        election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
     }
 
     /** Waits for {@link #wake}, the end of the lease, or the next poll. */
@@ -249,7 +259,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
                         names(),
                         timeout.toSeconds());
                 watcher.interrupt();
-                watcher.join(FIRST_BACK_OFF.toMillis());
+                watcher.join(1000);
             }
         } catch (InterruptedException e) {
             watcher.interrupt();

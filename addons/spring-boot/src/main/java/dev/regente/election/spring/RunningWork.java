@@ -6,17 +6,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link LeaderOnly} work of this application that runs at this moment. Before this node gives up
- * the lead, none begins, and those that run end. */
+/** The {@link LeaderOnly} work that runs at this moment. Before this node gives up the leadership, none begins, and what runs ends. */
 final class RunningWork {
     private static final long LOOK_AGAIN_NANOS = 500_000_000;
 
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition ended = lock.newCondition();
     private final List<Work> works = new ArrayList<>();
     private boolean stopping;
     /** How many hand-overs wait for the end of the work, or for the answer of the election. */
@@ -27,114 +22,66 @@ final class RunningWork {
     private record Work(String name, Thread thread) {}
 
     /** Begins work on this thread. Returns false if none may begin, unless this thread does other work already. */
-    boolean begin(String name) {
-        lock.lock();
-        try {
-            if (isPaused() && !isOnThisThread()) {
-                return false;
-            }
-            works.add(new Work(name, Thread.currentThread()));
-            return true;
-        } finally {
-            lock.unlock();
+    synchronized boolean begin(String name) {
+        if (isPaused() && !isOnThisThread()) {
+            return false;
         }
+        works.add(new Work(name, Thread.currentThread()));
+        return true;
     }
 
     /** Ends the work of this thread that began last. */
-    void end() {
-        lock.lock();
-        try {
-            for (int i = works.size() - 1; i >= 0; i--) {
-                if (works.get(i).thread() == Thread.currentThread()) {
-                    works.remove(i);
-                    break;
-                }
+    synchronized void end() {
+        for (int i = works.size() - 1; i >= 0; i--) {
+            if (works.get(i).thread() == Thread.currentThread()) {
+                works.remove(i);
+                break;
             }
-            ended.signalAll();
-        } finally {
-            lock.unlock();
         }
+        notifyAll();
     }
 
     /** Whether this thread does such work. */
-    boolean isOnThisThread() {
-        lock.lock();
-        try {
-            return works.stream().anyMatch(work -> work.thread() == Thread.currentThread());
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isOnThisThread() {
+        return works.stream().anyMatch(work -> work.thread() == Thread.currentThread());
     }
 
     /** Whether no work may begin, because this node is about to give up the lead. */
-    boolean isPaused() {
-        lock.lock();
-        try {
-            return stopping || handOvers > 0 || (lastLead != null && lastLead.isValid());
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isPaused() {
+        return stopping || handOvers > 0 || (lastLead != null && lastLead.isValid());
     }
 
     /** Lets no more work begin until {@link #endHandOver}. */
-    void beginHandOver() {
-        addHandOvers(1);
+    synchronized void beginHandOver() {
+        handOvers++;
     }
 
-    void endHandOver() {
-        addHandOvers(-1);
-    }
-
-    private void addHandOvers(int more) {
-        lock.lock();
-        try {
-            handOvers += more;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void endHandOver() {
+        handOvers--;
     }
 
     /** Lets no more work begin in this lead. */
-    void endWith(Lead lead) {
-        lock.lock();
-        try {
-            lastLead = lead;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void endWith(Lead lead) {
+        lastLead = lead;
     }
 
     /** Lets no more work begin. */
-    void stop() {
-        setStopping(true);
+    synchronized void stop() {
+        stopping = true;
     }
 
     /** Lets work begin again after a stop. */
-    void start() {
-        setStopping(false);
-    }
-
-    private void setStopping(boolean now) {
-        lock.lock();
-        try {
-            stopping = now;
-        } finally {
-            lock.unlock();
-        }
+    synchronized void start() {
+        stopping = false;
     }
 
     /** Returns the names of the work to wait for: not that which itself stops the application. */
-    List<String> names() {
-        lock.lock();
-        try {
-            return works.stream()
-                    .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
-                    .map(Work::name)
-                    .distinct()
-                    .toList();
-        } finally {
-            lock.unlock();
-        }
+    synchronized List<String> names() {
+        return works.stream()
+                .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
+                .map(Work::name)
+                .distinct()
+                .toList();
     }
 
     /** Whether a thread has called {@link System#exit}, which does not return, and waits for the end of the application. */
@@ -144,20 +91,17 @@ final class RunningWork {
     }
 
     /** Waits until all work on other threads has ended, or the time is over. An interrupted thread waits no longer. */
-    void awaitEnd(Duration atMost) {
-        lock.lock();
+    synchronized void awaitEnd(Duration atMost) {
         try {
             long left = TimeUnit.NANOSECONDS.convert(atMost);
             while (left > 0 && !names().isEmpty()) {
                 // looks again now and then, since a thread may call System.exit meanwhile
                 long before = System.nanoTime();
-                long unused = ended.awaitNanos(Math.min(left, LOOK_AGAIN_NANOS));
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, LOOK_AGAIN_NANOS));
                 left -= System.nanoTime() - before;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } finally {
-            lock.unlock();
         }
     }
 }

@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
+import dev.regente.election.Eligibility;
+import dev.regente.election.EligibilityCheck;
 import dev.regente.election.HandOffResult;
+import dev.regente.election.Lead;
 import dev.regente.election.testing.FakeElection;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -17,19 +21,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.DependsOn;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
 
 /** {@link LeaderOnly} beans with a lifecycle. */
 class ComponentsIT {
@@ -133,6 +147,11 @@ class ComponentsIT {
         return context.getBean(name + "HealthIndicator", HealthIndicator.class)
                 .health()
                 .getStatus();
+    }
+
+    private static Health jobsHealth(ConfigurableApplicationContext context) {
+        return context.getBean("electionJobsHealthIndicator", HealthIndicator.class)
+                .health();
     }
 
     private ConfigurableApplicationContext startChain() throws InterruptedException {
@@ -274,11 +293,27 @@ class ComponentsIT {
         assertThat(consumer.isRunning()).isTrue();
     }
 
+    /** Keeps a node from being elected again, however long the others take. It does not end a leadership. */
+    static class EligibleOnce implements EligibilityCheck {
+        private final AtomicInteger refusals = new AtomicInteger();
+
+        @Override
+        public Eligibility check() {
+            if (events.isEmpty()) {
+                return Eligibility.eligible();
+            }
+            refusals.incrementAndGet();
+            return Eligibility.notEligible("it has led");
+        }
+    }
+
     @Test
     void anotherNodeLeadsAfterStartThatThrows() throws Exception {
-        ACTIONS.put("start a", () -> Integer.parseInt("not a number"));
-        startConsumer("a", "5m");
-        expect("start a");
+        ACTIONS.put("start a", () -> release.await(10, TimeUnit.MINUTES) && Integer.parseInt("not a number") > 0);
+        var first = instances.start(
+                "a", List.of(Instances.Database.class, EligibleOnce.class, Consumer.class), "regente.lease=2m");
+        await(() -> first.getBean(EligibleOnce.class).refusals.get() > 1);
+        release.countDown();
         await(startConsumer("b", "5m").getBean(Consumer.class)::isRunning);
     }
 
@@ -288,6 +323,229 @@ class ComponentsIT {
         Election election = startConsumer("a", "100ms").getBean(Election.class);
         expect("start a", "start a");
         await(() -> election.leadership().term() > 1);
+    }
+
+    @EnableScheduling
+    static class Job {
+        private final AtomicInteger runs = new AtomicInteger();
+
+        @Scheduled(fixedDelay = 20)
+        @LeaderOnly
+        void run() {
+            runs.incrementAndGet();
+        }
+
+        int runs() {
+            return runs.get();
+        }
+    }
+
+    @Test
+    void nodeThatIsElectedAgainKeepsItsJobsAndRetriesOnlyWhatCannotStart() throws Exception {
+        ACTIONS.put("start cache", () -> Integer.parseInt("not a number"));
+        var context = instances.start(
+                "a",
+                List.of(
+                        Instances.Database.class,
+                        Instances.ReadyAtOnce.class,
+                        HealthForBoot3.class,
+                        Chain.class,
+                        Independent.class,
+                        Job.class),
+                "regente.lease=2m");
+        Election election = context.getBean(Election.class);
+        expect("start connection", "start cache", "start cache");
+        Lead lead = election.lead().orElseThrow();
+        assertThat(lead.token()).as("after one step-down").isGreaterThan(1);
+        await(context.getBean("independent", Part.class)::isRunning);
+        await(() -> Collections.frequency(List.copyOf(events), "start cache") >= 2);
+        assertThat(jobsHealth(context).getStatus()).isEqualTo(Status.DOWN);
+        assertThat(jobsHealth(context).getDetails()).containsEntry("reason", "the start of cache failed");
+        assertThat(health(context, "electionLive")).isEqualTo(Status.UP);
+        int runs = context.getBean(Job.class).runs();
+        await(() -> context.getBean(Job.class).runs() > runs);
+        assertThat(events).containsOnly("start cache", "start independent").containsOnlyOnce("start independent");
+
+        ACTIONS.clear();
+        await(context.getBean("reader", Part.class)::isRunning);
+        assertThat(health(context, "electionJobs")).isEqualTo(Status.UP);
+        assertThat(lead.isValid()).isTrue();
+    }
+
+    static class Independent {
+        @Bean
+        @LeaderOnly
+        Part independent() {
+            return new Part("independent");
+        }
+    }
+
+    @Test
+    void componentThatHasEndedIsShownAndLeftAlone() throws Exception {
+        var context = instances.start("a", List.of(Fake.class, HealthForBoot3.class, Independent.class));
+        context.getBean(FakeElection.class).lead(9);
+        Part part = context.getBean(Part.class);
+        await(part::isRunning);
+        part.stop();
+        await(() ->
+                List.of("independent").equals(jobsHealth(context).getDetails().get("stoppedComponents")));
+        assertThat(health(context, "electionJobs")).isEqualTo(Status.UP);
+        expect("start independent", "stop independent");
+        assertThat(events.poll(1500, TimeUnit.MILLISECONDS)).isNull();
+
+        part.start();
+        await(() -> jobsHealth(context).getDetails().isEmpty());
+        context.getBean(FakeElection.class).follow(2);
+        expect("start independent", "stop independent");
+    }
+
+    /** Spring starts such a bean only if one that starts automatically depends on it. */
+    record Plain(Part part) implements Lifecycle {
+        @Override
+        public void start() {
+            part.start();
+        }
+
+        @Override
+        public void stop() {
+            part.stop();
+        }
+
+        @Override
+        public boolean isRunning() {
+            return part.isRunning();
+        }
+    }
+
+    static class PlainBeans {
+        @Bean
+        Plain unused() {
+            return new Plain(new Part("unused"));
+        }
+
+        @Bean
+        @DependsOn("unused")
+        Part manual() {
+            return new Part("manual") {
+                @Override
+                public boolean isAutoStartup() {
+                    return false;
+                }
+            };
+        }
+
+        @Bean
+        Plain used() {
+            return new Plain(new Part("used"));
+        }
+
+        @Bean
+        @LeaderOnly
+        @DependsOn("used")
+        Plain marked() {
+            return new Plain(new Part("marked"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Object.class, OwnProcessor.class})
+    void startsOnlyTheOtherBeansThatSpringWouldStart(Class<?> processor) throws Exception {
+        var context = instances.start("a", List.of(Fake.class, PlainBeans.class, processor));
+        assertThat(events).containsExactly("start used");
+        context.getBean(FakeElection.class).lead(9);
+        expect("start used", "start marked");
+        context.close();
+        assertThat(events).containsExactly("stop marked", "stop used");
+    }
+
+    static class Refreshing {
+        @Bean
+        static org.springframework.cloud.context.scope.refresh.RefreshScope refreshScope() {
+            return new org.springframework.cloud.context.scope.refresh.RefreshScope();
+        }
+
+        @Bean
+        AtomicInteger versions() {
+            return new AtomicInteger();
+        }
+    }
+
+    @RefreshScope
+    @LeaderOnly
+    static class RefreshedClass extends Part {
+        RefreshedClass(AtomicInteger versions) {
+            super("v" + versions.incrementAndGet());
+        }
+    }
+
+    static class RefreshedMethod {
+        @Bean
+        @RefreshScope
+        @LeaderOnly
+        Part refreshed(AtomicInteger versions) {
+            return new Part("v" + versions.incrementAndGet());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {RefreshedClass.class, RefreshedMethod.class})
+    void refreshReplacesTheComponentOnTheLeaderOnly(Class<?> bean) throws Exception {
+        var context = instances.start("a", List.of(Fake.class, Refreshing.class, bean));
+        var scope = context.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class);
+        scope.refreshAll();
+        assertThat(events).isEmpty();
+        context.getBean(FakeElection.class).lead(9);
+        expect("start v2");
+        scope.refreshAll();
+        expect("stop v2", "start v3");
+        context.close();
+        assertThat(events).containsExactly("stop v3");
+    }
+
+    interface Prices {}
+
+    @LeaderOnly
+    static class PriceFeed extends Part implements Prices {
+        PriceFeed() {
+            super("prices");
+        }
+    }
+
+    static class ByInterface {
+        @Bean
+        Prices prices() {
+            return new PriceFeed();
+        }
+    }
+
+    static class MarkedByInterface {
+        @Bean
+        @LeaderOnly
+        Prices prices() {
+            return new PriceFeed();
+        }
+    }
+
+    @Test
+    void lazyComponentThatItsDefinitionHidesIsRefusedByName() throws Exception {
+        String lazy = "spring.main.lazy-initialization=true";
+        var hidden = instances.start("a", List.of(Fake.class, ByInterface.class), lazy);
+        assertThatThrownBy(() -> hidden.getBean(Prices.class))
+                .hasStackTraceContaining("the @LeaderOnly bean 'prices'")
+                .hasStackTraceContaining("put @LeaderOnly on its @Bean method");
+
+        var marked = instances.start("b", List.of(Fake.class, MarkedByInterface.class), lazy);
+        assertThat(events).isEmpty();
+        marked.getBean(FakeElection.class).lead(9);
+        expect("start prices");
+    }
+
+    @LeaderOnly
+    @Scope(scopeName = "prototype", proxyMode = ScopedProxyMode.TARGET_CLASS)
+    static class NewForEachCall extends Part {
+        NewForEachCall() {
+            super("prototype");
+        }
     }
 
     @LeaderOnly
@@ -304,7 +562,10 @@ class ComponentsIT {
         return Stream.of(
                 Arguments.of(List.of(Fake.class, WithoutLifecycle.class), "a=b", "implement SmartLifecycle"),
                 Arguments.of(List.of(Fake.class, OwnProcessor.class, Consumer.class), "a=b", "isAutoStartup()"),
+                Arguments.of(List.of(Fake.class, NewForEachCall.class), "a=b", "is not a singleton"),
+                Arguments.of(List.of(Fake.class, ByInterface.class), "a=b", "put @LeaderOnly on its @Bean method"),
                 Arguments.of(List.of(Fake.class), "regente.listeners=orders", "regente.listeners names 'orders'"),
+                Arguments.of(List.of(Fake.class), "regente.listeners=orders", "idIsGroup = false"),
                 Arguments.of(List.of(Consumer.class), "regente.database=false", "and no election"));
     }
 
