@@ -46,6 +46,7 @@ class ArchitectureTest {
         "dev.regente.election.protocol",
         "dev.regente.election.confirmation",
         "dev.regente.election.lease.kernel",
+        "dev.regente.election.schedule.kernel",
         "dev.regente.election.bully",
         "dev.regente.election.ring",
         "dev.regente.election.random",

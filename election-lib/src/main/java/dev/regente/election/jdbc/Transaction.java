@@ -64,6 +64,21 @@ public final class Transaction {
         }
     }
 
+    /**
+     * Watches a transaction that somebody else has begun, and that may have written nothing yet. Returns a step that throws if it has
+     * ended. PostgreSQL needs no mark here, since it refuses every statement of an aborted transaction.
+     */
+    public static BorrowedConnection.Work<Boolean> watch(Connection connection) throws SQLException {
+        if (connection.getAutoCommit()) {
+            throw new SQLException("the connection commits each statement by itself, and is in no transaction", ENDED);
+        }
+        boolean isMarked = Dialect.of(connection) == Dialect.MYSQL && execute(connection, SAVEPOINT);
+        return later -> {
+            check(later, any -> !isMarked || execute(later, "RELEASE " + SAVEPOINT));
+            return true;
+        };
+    }
+
     /** Returns a test of whether the connection is still in its present transaction. */
     private static BorrowedConnection.Work<Boolean> mark(Connection connection, Claim claim) throws SQLException {
         Dialect dialect = Dialect.of(connection);

@@ -83,6 +83,11 @@ public final class JdbcSlots implements SlotStore {
                 : UUID.nameUUIDFromBytes(key.getBytes(UTF_8)).toString();
     }
 
+    /** Returns the database of this store. */
+    public DataSource database() {
+        return database;
+    }
+
     /** The statement that creates the table, if you create your tables yourself. */
     public String tableDefinition() {
         return Tables.slotsDefinition(place.qualify(table));
@@ -145,6 +150,11 @@ public final class JdbcSlots implements SlotStore {
         } catch (NotTaken e) {
             return false;
         }
+    }
+
+    /** Replaces the last slot in the caller's transaction. */
+    boolean replaceIn(Connection connection, String job, Slot expected, Slot slot) throws SQLException {
+        return update(connection, table(), job, expected, slot);
     }
 
     private boolean update(Connection connection, Table found, String job, Slot expected, Slot slot)

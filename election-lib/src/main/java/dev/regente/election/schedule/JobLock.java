@@ -25,13 +25,13 @@ public final class JobLock {
     private static final long BETWEEN_LOOKS_MILLIS = 500;
 
     private final String name;
-    private final RunLock row;
+    private final LockHost row;
     private final ReentrantLock turn = new ReentrantLock();
     private final Condition callEnded = turn.newCondition();
 
     private JobLock(String name, SlotStore slots) {
-        this.name = JobRows.checkName(name);
-        this.row = new RunLock(slots, name);
+        this.name = name;
+        this.row = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null));
     }
 
     /**
@@ -61,7 +61,7 @@ public final class JobLock {
         turn.lockInterruptibly();
         try {
             while (mayRun.getAsBoolean()) {
-                if (row.isHeld()) {
+                if (row.kernel().isHeld()) {
                     work.run();
                     return true;
                 }
@@ -71,13 +71,30 @@ public final class JobLock {
                 }
             }
             return false;
-        } catch (IOException | SQLException e) {
-            row.storeFailed();
-            throw e;
         } finally {
             release();
-            callEnded.signalAll();
-            turn.unlock();
+        }
+    }
+
+    /**
+     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To notice a silent node, call it again
+     * about once a second: one call counts for at most a third of the silence limit.
+     *
+     * @return false if another run is in progress; the work has not begun
+     * @throws SQLException if the store fails, as {@code IOException}; the work has not begun
+     */
+    public boolean tryRun(Runnable work) throws IOException, SQLException {
+        if (!turn.tryLock()) {
+            return false;
+        }
+        try {
+            boolean isFree = row.acquire();
+            if (isFree) {
+                work.run();
+            }
+            return isFree;
+        } finally {
+            release();
         }
     }
 
@@ -91,6 +108,9 @@ public final class JobLock {
                     "{}: the end of its run cannot be stored now, and the next call tries again: {}",
                     name,
                     e.toString());
+        } finally {
+            callEnded.signalAll();
+            turn.unlock();
         }
     }
 }

@@ -1,25 +1,129 @@
 package dev.regente.election.schedule;
 
-/** The names under which a job keeps more than its last slot in a {@link SlotStore}. */
-final class JobRows {
-    private JobRows() {}
+import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.schedule.kernel.Row;
+import dev.regente.election.schedule.kernel.Row.GapEnd;
+import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import dev.regente.election.schedule.kernel.Step;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Instant;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
-    /** Returns the name of a job, or refuses it. */
-    static String checkName(String job) {
+/**
+ * The rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot}, and this class alone knows how each
+ * kind of row is named and put into them. Both are a released format. Thread-safe.
+ */
+final class JobRows {
+    private final String job;
+    private final SlotStore store;
+    private volatile @Nullable String formerName;
+
+    JobRows(String job, SlotStore store) {
         if (job.isEmpty() || job.length() > SlotStore.LONGEST_NAME) {
             throw new IllegalArgumentException(
                     "the name of a job has 1 to " + SlotStore.LONGEST_NAME + " characters, not " + job.length());
         }
+        this.job = job;
+        this.store = store;
+    }
+
+    String job() {
         return job;
     }
 
-    /** Returns the name of a row of this job. A name that would be too long is shortened, and stays unique. */
-    static String name(String job, String row) {
-        String full = job + "/" + row;
-        if (full.length() <= SlotStore.LONGEST_NAME) {
-            return full;
+    boolean keepsRunsApart() {
+        return store.keepsRunsApart();
+    }
+
+    void setFormerName(String name) {
+        formerName = name;
+    }
+
+    boolean hasFormerName() {
+        return formerName != null;
+    }
+
+    String name(Key key) {
+        return switch (key.kind()) {
+            case LAST -> job;
+            case LAST_UNDER_FORMER_NAME -> formerName;
+            case LAST_IN_GAP -> withSuffix("/gap" + key.gap());
+            case GAP_END -> withSuffix("/gap" + key.gap() + "-end");
+            case SCHEDULE -> withSuffix("/schedule");
+            case LOCK -> withSuffix("/running");
+        };
+    }
+
+    /** A name that would be too long is shortened, and stays unique. */
+    private String withSuffix(String suffix) {
+        if (job.length() + suffix.length() <= SlotStore.LONGEST_NAME) {
+            return job + suffix;
         }
-        String end = "~" + Integer.toHexString(job.hashCode()) + "/" + row;
+        String end = "~" + Integer.toHexString(job.hashCode()) + suffix;
         return job.substring(0, SlotStore.LONGEST_NAME - end.length()) + end;
+    }
+
+    static Slot encode(Row row) {
+        if (row instanceof Run run) {
+            return new Slot(run.slot(), run.token(), run.done());
+        } else if (row instanceof GapEnd end) {
+            return new Slot(end.slot(), end.writer(), true);
+        } else if (row instanceof ScheduleVersion schedule) {
+            return new Slot(schedule.since(), schedule.fingerprint(), true);
+        }
+        Lock lock = (Lock) row;
+        long token = lock.holder() << Lock.HEARTBEAT_BITS | lock.heartbeats();
+        return new Slot(Instant.ofEpochMilli(lock.limitMillis()), token, lock.released());
+    }
+
+    static Row decode(Key key, Slot slot) {
+        return switch (key.kind()) {
+            case LAST, LAST_UNDER_FORMER_NAME, LAST_IN_GAP -> new Run(slot.time(), slot.token(), slot.done());
+            case GAP_END -> new GapEnd(slot.time(), slot.token());
+            case SCHEDULE -> new ScheduleVersion(slot.time(), slot.token());
+            case LOCK ->
+                new Lock(
+                        slot.time().toEpochMilli(),
+                        slot.token() >> Lock.HEARTBEAT_BITS,
+                        (int) (slot.token() & ((1 << Lock.HEARTBEAT_BITS) - 1)),
+                        slot.done());
+        };
+    }
+
+    @Nullable
+    Row read(Key key) throws IOException, SQLException {
+        return store.read(name(key)).map(slot -> decode(key, slot)).orElse(null);
+    }
+
+    boolean replace(Key key, @Nullable Row expected, Row next) throws IOException, SQLException {
+        return store.replace(name(key), expected == null ? null : encode(expected), encode(next));
+    }
+
+    /** Carries out a read or a write of a kernel, and gives it the answer. */
+    void perform(Step step) throws IOException, SQLException {
+        if (step instanceof Step.Read read) {
+            read.answer().accept(read(read.key()));
+        } else if (step instanceof Step.Replace write) {
+            write.answer().accept(replace(write.key(), write.expected(), write.next()));
+        }
+    }
+
+    /** Returns the last slot that was taken; in a gap that contains this moment, the last one there. */
+    Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
+        Run last = (Run) read(Key.LAST);
+        for (int gap = 0; gap < Key.GAPS && last != null && last.slot().isAfter(now); gap++) {
+            if (read(Key.gapEnd(gap)) instanceof GapEnd end
+                    && now.isBefore(end.slot())
+                    && read(Key.lastInGap(gap)) instanceof Run run
+                    && !now.isBefore(run.slot())) {
+                last = run;
+            }
+        }
+        return Optional.ofNullable(last).filter(run -> run.token() > 0).map(Run::slot);
     }
 }

@@ -1,12 +1,13 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.loop.Log;
+import dev.regente.election.schedule.kernel.DueSlots;
+import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
-import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,12 +21,11 @@ final class OverdueSlots {
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
 
-    private final String job;
-    private final Schedule schedule;
+    private final DueSlots slots;
     private final Instant createdAt;
-    private final LastSlot lastSlot;
-    private final RunLock runLock;
-    private final IntConsumer onChange;
+    private final JobRows rows;
+    private final LockHost lock;
+    private final JobReports reports;
     /** The time of the last read; null before the first. */
     private @Nullable Instant readAt;
     /** No slot is overdue before this. */
@@ -33,25 +33,12 @@ final class OverdueSlots {
 
     private volatile int count;
 
-    /** Reads the last slot that was taken. */
-    @FunctionalInterface
-    interface LastSlot {
-        Optional<Instant> at(Instant now) throws IOException, SQLException;
-    }
-
-    OverdueSlots(
-            String job,
-            Schedule schedule,
-            Instant createdAt,
-            LastSlot lastSlot,
-            RunLock runLock,
-            IntConsumer onChange) {
-        this.job = job;
-        this.schedule = schedule;
+    OverdueSlots(DueSlots slots, Instant createdAt, JobRows rows, LockHost lock, JobReports reports) {
+        this.slots = slots;
         this.createdAt = createdAt;
-        this.lastSlot = lastSlot;
-        this.runLock = runLock;
-        this.onChange = onChange;
+        this.rows = rows;
+        this.lock = lock;
+        this.reports = reports;
     }
 
     /** Thread-safe. */
@@ -71,36 +58,40 @@ final class OverdueSlots {
         if (isQuiet) {
             return;
         }
+        boolean isFirst = readAt == null;
         readAt = now;
         try {
+            if (isFirst && reports.dependsOnZone() && rows.read(Key.SCHEDULE) instanceof ScheduleVersion leaders) {
+                reports.scheduleDiffers(leaders.fingerprint());
+            }
             // earlier slots may be those of another schedule, or of a former name
-            Instant from = lastSlot.at(now).filter(createdAt::isBefore).orElse(createdAt);
-            Instant next = schedule.next(from);
+            Instant from = rows.lastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
+            Instant next = slots.next(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
-            int late = DueSlots.countMissed(schedule, from, now.minus(GRACE));
-            int overdue = late == 0 || runLock.isHeldByOther() ? 0 : late;
+            int late = slots.countBetween(from, now.minus(GRACE));
+            int overdue = late == 0 || lock.isHeldByOther() ? 0 : late;
             if (overdue > 0 && count == 0) {
                 LOG.warn(
                         "{}: no node has run the slot {}, and this one does not lead. Either the leader's scheduler is busy"
                                 + " with other jobs, and needs more threads; or the leader lacks this job, or has another schedule."
                                 + " Instances with different jobs need job groups or other cluster names",
-                        job,
+                        rows.job(),
                         next);
             }
             set(overdue);
         } catch (IOException | SQLException e) {
-            runLock.storeFailed();
-            LOG.debug("{}: its last slot cannot be read", job, e);
+            lock.kernel().storeFailed();
+            LOG.debug("{}: its last slot cannot be read", rows.job(), e);
         }
     }
 
     private void set(int overdue) {
         if (overdue != count) {
             if (overdue == 0) {
-                LOG.info("{}: no slot is overdue any more", job);
+                LOG.info("{}: no slot is overdue any more", rows.job());
             }
             count = overdue;
-            onChange.accept(overdue);
+            reports.tell(it -> it.overdue(rows.job(), overdue));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.regente.election.schedule;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,14 @@ public interface Schedule {
     /** The first slot after this moment, or null if there is none. Must always return the same slot for the same moment. */
     @Nullable
     Instant next(Instant after);
+
+    /**
+     * Returns this schedule as it is on a node with another default time zone. A schedule that depends on the default zone overrides
+     * this, so that its job warns of nodes whose zones give different slots.
+     */
+    default Schedule inDefaultZone(ZoneId zone) {
+        return this;
+    }
 
     /**
      * A slot after each period, counted from midnight UTC of 1 January 1970: {@code every(Duration.ofDays(1))} is each midnight UTC.

@@ -1,24 +1,25 @@
 package dev.regente.election.schedule;
 
-import dev.regente.election.Election;
-import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.jdbc.BorrowedConnection;
-import dev.regente.election.loop.Log;
-import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.schedule.kernel.DueSlots;
+import dev.regente.election.schedule.kernel.JobSettings;
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.SlotKernel;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import dev.regente.election.schedule.kernel.Step;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,55 +39,29 @@ import org.jspecify.annotations.Nullable;
  * <p>With the stores of {@link SlotStore}, a run begins only when the one before has ended, also on a node that has lost the leadership;
  * or when that node has been {@linkplain #silenceLimit silent} for too long.
  *
- * <p>The work of a slot is not always done exactly once: a node may fail in the middle of it, and the next leader cannot know how much
- * was done. It logs this, and skips the slot or {@linkplain #repeatsInterrupted repeats} it. Only {@linkplain #inTransaction work in
- * the transaction that takes the slot} is done exactly once.
+ * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. It logs this, and skips the slot or
+ * {@linkplain #repeatsInterrupted repeats} it. Writes to the database of the slots are committed exactly once if the job is created by
+ * {@link #exactlyOnce} or {@link #inTransaction}.
  *
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
-    private static final Log LOG = Log.of(ScheduledJob.class);
-    /** So many larger tokens in a row show that tokens began anew. One is usual just after this node was replaced. */
-    private static final int MOST_REFUSALS = 3;
-
     private final String name;
     private final Schedule schedule;
-    private final SlotStore slots;
-    private final SlotRuns runs;
-    private final RunLock runLock;
+    private final JobRows rows;
+    private final JobReports reports;
+    private final LockHost lock;
+    private final SlotWork work;
+    private final SlotKernel kernel;
     private final OverdueSlots overdue;
     private final SlotClock clock;
-    private final Instant createdAt;
-    private final ReentrantLock running = new ReentrantLock();
-    private final SlotGaps gaps;
-    private final ScheduleChange scheduleChange;
+    /** Held during a poll, and guards the kernels. */
+    private final ReentrantLock polling = new ReentrantLock();
+
     private volatile boolean repeatInterrupted;
-    private volatile int maxCatchUp = 1;
+    private volatile boolean waitsUntilLate;
+    private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
-    private volatile JobListener listener = new JobListener() {};
-    private volatile @Nullable String formerName;
-    /** Why no slot can run now, or null. */
-    private volatile @Nullable String trouble;
-    /** The slots of the schedule count after this moment. Read once in each leadership, and null before. */
-    private @Nullable Instant scheduleSince;
-
-    private long scheduleToken;
-    /** The listener has heard of the missed slots before this one. */
-    private Instant missedBefore = Instant.MIN;
-    /** The time until the next slot, or null if it is not known. */
-    private @Nullable Pause pause;
-
-    /** How often the store had a larger token than the present lead. */
-    private int refusals;
-    /** The larger token to which the refusals belong. */
-    private long refusedBy;
-
-    /** A time without slots. Only a newer leader could change the last slot meanwhile, so the store need not be read. */
-    private record Pause(long token, Instant from, @Nullable Instant next) {
-        boolean contains(Lead lead, Instant now) {
-            return lead.token() == token && !now.isBefore(from) && (next == null || now.isBefore(next));
-        }
-    }
 
     /** The work of a slot. */
     @FunctionalInterface
@@ -107,24 +82,26 @@ public final class ScheduledJob {
         void run(Instant slot, Connection connection) throws Exception;
     }
 
-    ScheduledJob(
-            String name,
-            Schedule schedule,
-            SlotStore slots,
-            @Nullable Work work,
-            @Nullable TransactionWork transactionWork,
-            Clock clock) {
-        this.name = JobRows.checkName(name);
+    /** The work of a slot in a transaction that it begins and commits itself. */
+    @FunctionalInterface
+    public interface CommittingWork {
+        /** Does the work as {@link OpenSlot} describes. After an exception the slot is tried again, unless it was committed. */
+        void run(OpenSlot slot) throws Exception;
+    }
+
+    ScheduledJob(String name, Schedule schedule, SlotStore slots, SlotWork work, Clock clock) {
+        this.name = name;
         this.schedule = Objects.requireNonNull(schedule, "schedule");
-        this.slots = Objects.requireNonNull(slots, "slots");
-        this.runLock = new RunLock(slots, name);
-        this.runs = new SlotRuns(name, slots, work, transactionWork, this::tell);
+        this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
+        this.reports = new JobReports(name, schedule);
+        this.lock = new LockHost(rows, reports);
+        this.work = work;
         this.clock = new SlotClock(name, clock);
-        this.createdAt = this.clock.now();
-        this.gaps = new SlotGaps(slots, name);
-        this.scheduleChange = new ScheduleChange(slots, name, schedule);
-        this.overdue = new OverdueSlots(
-                name, schedule, createdAt, this::lastSlotAt, runLock, count -> tell(it -> it.overdue(name, count)));
+        this.maxCatchUp = work.mode() == Mode.EXACTLY_ONCE ? DueSlots.MOST_COUNTED : 1;
+        DueSlots due = new DueSlots(schedule::next);
+        Instant createdAt = this.clock.now();
+        this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
+        this.overdue = new OverdueSlots(due, createdAt, rows, lock, reports);
     }
 
     /**
@@ -133,15 +110,28 @@ public final class ScheduledJob {
      * @param name the same on all nodes, and unique in this store; 1 to 100 characters
      */
     public static ScheduledJob of(String name, Schedule schedule, SlotStore slots, Work work) {
-        return new ScheduledJob(name, schedule, slots, Objects.requireNonNull(work, "work"), null, Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWork.plain(work), Clock.systemUTC());
     }
 
     /** Creates a job whose work writes to the database of the slots, in the same transaction: it is done exactly once. */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
-        return new ScheduledJob(name, schedule, slots, null, Objects.requireNonNull(work, "work"), Clock.systemUTC());
+        return new ScheduledJob(name, schedule, slots, SlotWork.inTransaction(slots, work), Clock.systemUTC());
     }
 
-    /** Makes the next leader repeat a slot whose work did not end, not skip it. A silent old leader may still work on it. */
+    /**
+     * Creates a job whose work has a transaction of its own on the database of the slots, such as one of a framework, and marks its slot
+     * as done in it. Its writes are committed once for each slot. A failed or interrupted slot is tried again, after a pause that doubles
+     * from a second to a minute, and holds up the later ones. A slot is given up only when {@linkplain #catchesUp so many} newer ones are
+     * due; by default 10,000.
+     */
+    public static ScheduledJob exactlyOnce(String name, Schedule schedule, JdbcSlots slots, CommittingWork work) {
+        return new ScheduledJob(name, schedule, slots, SlotWork.exactlyOnce(slots, work), Clock.systemUTC());
+    }
+
+    /**
+     * Makes the next leader repeat a slot whose work did not end, not skip it. A silent old leader may still work on it. Work that a
+     * guard refuses with a {@link dev.regente.election.fencing.StaleTokenException}, also as a cause, has not ended either.
+     */
     public ScheduledJob repeatsInterrupted() {
         repeatInterrupted = true;
         return this;
@@ -155,7 +145,7 @@ public final class ScheduledJob {
      * @param limit at least 1 ms
      */
     public ScheduledJob silenceLimit(Duration limit) {
-        runLock.setLimit(limit);
+        lock.setLimit(limit);
         return this;
     }
 
@@ -176,14 +166,22 @@ public final class ScheduledJob {
 
     /** Sets the receiver of the results of this job. */
     public ScheduledJob listener(JobListener receiver) {
-        listener = Objects.requireNonNull(receiver, "listener");
-        tell(it -> it.added(name));
+        reports.setListener(Objects.requireNonNull(receiver, "listener"));
         return this;
     }
 
     /** Lets the job go on after the last slot that was taken under another name, if that is the later one. */
     public ScheduledJob renamedFrom(String oldName) {
-        formerName = Objects.requireNonNull(oldName, "renamedFrom");
+        rows.setFormerName(Objects.requireNonNull(oldName, "renamedFrom"));
+        return this;
+    }
+
+    /**
+     * Prepares the job for a deployment that moves it here from another election, whose tokens cannot be compared with these. It is then
+     * left to a leader with a larger token until a slot is late; otherwise both would ask for larger tokens every few seconds.
+     */
+    public ScheduledJob takesOverWhenLate() {
+        waitsUntilLate = true;
         return this;
     }
 
@@ -194,16 +192,7 @@ public final class ScheduledJob {
 
     /** Returns the last slot that a node took, from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
-        return lastSlotAt(clock.now());
-    }
-
-    private Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
-        Slot last = slots.read(name).orElse(null);
-        if (last != null && last.time().isAfter(now)) {
-            String row = gaps.rowAt(now);
-            last = row == null ? last : slots.read(row).orElse(null);
-        }
-        return Optional.ofNullable(last).filter(slot -> slot.token() > 0).map(Slot::time);
+        return rows.lastSlotAt(clock.now());
     }
 
     /** Returns the next slot after this moment; empty if the schedule has ended. */
@@ -213,7 +202,7 @@ public final class ScheduledJob {
 
     /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes. */
     public Optional<String> whyNotRunning() {
-        return Optional.ofNullable(trouble);
+        return Optional.ofNullable(reports.trouble());
     }
 
     /**
@@ -232,215 +221,106 @@ public final class ScheduledJob {
      * @return the number of slots that ran
      */
     public int runDue(LeaderElection election) {
-        if (!running.tryLock()) {
+        if (polling.isHeldByCurrentThread() || !polling.tryLock()) {
             return 0;
         }
-        int ran = 0;
+        Poll poll = new Poll(election);
         try {
-            // slots that become due meanwhile are left to the next call: a job that is due each millisecond would never
-            // end
-            Instant now = clock.now(election);
-            runs.clearFailure();
-            while (runNext(election, now)) {
-                ran++;
-            }
-            finish();
-            if (runs.failure() != null) {
-                noteTrouble("its transaction failed, and is tried again: " + runs.failure());
-            } else if (refusals == 0) {
-                trouble = null;
-            }
+            poll.run();
         } catch (Throwable e) {
-            // also errors, such as a full heap
-            noteTrouble(e);
+            poll.failed(e); // also an OutOfMemoryError
         } finally {
-            runLock.stopHeartbeats();
-            running.unlock();
-        }
-        return ran;
-    }
-
-    /** Tells the store what this node still owes it, also after the leadership has ended, and lets the next run begin. */
-    private void finish() throws IOException, SQLException {
-        // a pool or a file would refuse an interrupted thread
-        boolean wasInterrupted = Thread.interrupted();
-        try {
-            runs.settle();
-            runLock.release();
-        } finally {
-            if (wasInterrupted) {
+            lock.abandon();
+            polling.unlock();
+            if (poll.wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
+        return poll.ran;
     }
 
-    /** Keeps the reason why no slot runs, and logs it if it is a new one: the next call is only a second away. */
-    private void noteTrouble(Throwable failure) {
-        try {
-            noteTrouble("its slots cannot be read or written now: " + failure);
-            if (BorrowedConnection.isCallersTransaction(failure)) {
-                tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
-            }
-        } catch (OutOfMemoryError e) {
-            trouble = "the heap is full";
-        }
-        runLock.storeFailed();
-    }
+    /** One call of {@link #runDue}, which carries out the steps of the kernel. */
+    private final class Poll {
+        private final LeaderElection election;
+        private int ran;
+        private boolean wasInterrupted;
+        /** Why a slot could not run in this poll, or null. */
+        private @Nullable String trouble;
 
-    private void noteTrouble(String now) {
-        if (!now.equals(trouble)) {
-            LOG.warn("{}: {}", name, now);
+        Poll(LeaderElection election) {
+            this.election = election;
         }
-        trouble = now;
-    }
 
-    /** Runs one slot, or returns false if there is none for this node now. */
-    private boolean runNext(LeaderElection election, Instant now) throws IOException, SQLException {
-        boolean mayRun = condition.getAsBoolean();
-        Lead lead = mayRun ? election.lead().orElse(null) : null;
-        if (lead == null) {
-            refusals = 0;
-            if (mayRun) {
-                overdue.check(now);
-            }
-            return false;
-        }
-        overdue.reset();
-        if (pause != null && pause.contains(lead, now)) {
-            return false;
-        }
-        String row = name;
-        Slot last = lastSlot(row, election, lead, now);
-        if (last != null && last.time().isAfter(now)) {
-            // taken by a node whose clock was ahead, or this clock is behind
-            row = gaps.rowAt(now);
-            last = row == null ? null : lastSlot(row, election, lead, now);
-        }
-        if (last == null) {
-            return false;
-        } else if (!last.done()) {
-            return runs.takeAndRun(row, last, new Slot(last.time(), lead.token(), false));
-        }
-        Instant from = latest(last.time(), scheduleSince(lead, now));
-        List<Instant> due = DueSlots.newest(schedule, from, now, maxCatchUp);
-        if (due.isEmpty()) {
-            pause = new Pause(lead.token(), now, schedule.next(from));
-            return false;
-        }
-        if (!runLock.isHeld()) {
-            // the earlier run may have changed the row before it ended
-            return runLock.acquire() && runNext(election, now);
-        }
-        if (DueSlots.countMissed(schedule, from, due.get(0)) > 0) {
-            if (!gaps.add(last, due.get(0), lead.token())) {
-                return false;
-            }
-            tellOfMissed(from, due.get(0));
-        }
-        return runs.takeAndRun(row, last, new Slot(due.get(0), lead.token(), false));
-    }
-
-    /** Tells of each slot once, although the attempt to take the next one may fail and be repeated. */
-    private void tellOfMissed(Instant from, Instant next) {
-        boolean isRepeated = missedBefore.isAfter(from) && !missedBefore.isAfter(next);
-        int missed = DueSlots.countMissed(schedule, isRepeated ? missedBefore.minusMillis(1) : from, next);
-        missedBefore = next;
-        if (missed > 0) {
-            tell(it -> it.missed(name, missed));
-        }
-    }
-
-    /**
-     * Returns the last slot in a row of the store: one that is done, or one to take again. Returns null if this node may not go on.
-     * Closes a slot whose work was interrupted.
-     */
-    private @Nullable Slot lastSlot(String row, LeaderElection election, Lead lead, Instant now)
-            throws IOException, SQLException {
-        while (lead.isValid()) {
-            Slot last = slots.read(row).orElse(null);
-            if (last == null) {
-                slots.replace(row, null, new Slot(createdAt.isAfter(now) ? now : createdAt, 0, true));
-            } else if (last.token() == 0 && last.time().isAfter(now)) {
-                // the job was created by a node whose clock was ahead
-                slots.replace(row, last, new Slot(now, 0, true));
-            } else if (last.token() > lead.token()) {
-                refuse(last, election, lead);
-                return null;
-            } else if (last.done()) {
-                refusals = 0;
-                return last;
-            } else if (runs.hasFinished(row, last)) {
-                runs.settle();
-            } else if (!runLock.isHeld()) {
-                if (!runLock.acquire()) {
-                    return null;
-                }
-            } else if (runs.hasNotBegun(row, last)) {
-                return last;
-            } else {
-                LOG.warn(
-                        "{}: the slot {} was taken under token {} and its work did not end; it is {}",
-                        name,
-                        last.time(),
-                        last.token(),
-                        repeatInterrupted ? "repeated" : "skipped");
-                if (repeatInterrupted) {
-                    return last;
-                }
-                if (slots.replace(row, last, new Slot(last.time(), lead.token(), true))) {
-                    tell(it -> it.missed(name, 1));
+        void run() {
+            Instant now = clock.now(election);
+            JobSettings settings = new JobSettings(
+                    work.mode(),
+                    repeatInterrupted,
+                    maxCatchUp,
+                    lock.limitMillis(),
+                    rows.hasFormerName(),
+                    waitsUntilLate);
+            kernel.beginPoll(settings, now);
+            reports.setElection(election);
+            for (Step step; (step = kernel.next(token(now), LockHost.millis())) != null; ) {
+                lock.adjustHeartbeats();
+                if (step instanceof Step.Work slot) {
+                    doWork(slot);
+                } else {
+                    callStore(step);
                 }
             }
+            if (trouble == null && kernel.failure() != null) {
+                trouble = reports.holdsUp(kernel.failure().run().slot());
+            }
+            if (trouble != null || !kernel.isRefused()) {
+                reports.setTrouble(trouble);
+            }
         }
-        return null;
-    }
 
-    /** Returns the moment after which slots count: they are of this schedule, and none was taken under a former name. */
-    private Instant scheduleSince(Lead lead, Instant now) throws IOException, SQLException {
-        Instant since = scheduleSince;
-        if (since == null || scheduleToken != lead.token() || since.isAfter(now)) {
-            since = scheduleChange.since(createdAt.isAfter(now) ? now : createdAt, now);
-            Slot former = formerName == null ? null : slots.read(formerName).orElse(null);
-            since = former == null || former.time().isAfter(now) ? since : latest(since, former.time());
-            scheduleSince = since;
-            scheduleToken = lead.token();
+        private long token(Instant now) {
+            // a pool or a file would refuse an interrupted thread, and this node still owes the store its last writes
+            wasInterrupted |= Thread.interrupted();
+            if (wasInterrupted || !kernel.needsToken() || !condition.getAsBoolean()) {
+                return SlotKernel.NO_TOKEN;
+            }
+            Optional<Lead> lead = election.lead();
+            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.check(now));
+            return lead.map(Lead::token).orElse(SlotKernel.NO_TOKEN);
         }
-        return since;
-    }
 
-    private static Instant latest(Instant one, Instant other) {
-        return one.isAfter(other) ? one : other;
-    }
-
-    /**
-     * Handles a last slot with a larger token. Either this leadership is over and the node does not know it yet; or tokens began anew, since
-     * all nodes have lost their data directories, or have none.
-     */
-    private void refuse(Slot last, LeaderElection election, Lead lead) {
-        refusals = last.token() == refusedBy ? refusals + 1 : 1;
-        refusedBy = last.token();
-        if (refusals != MOST_REFUSALS) {
-            return;
+        private void doWork(Step.Work slot) {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            SlotWork.Result result = work.run(name, rows.name(slot.key()), slot, lock.limit(), repeatInterrupted);
+            kernel.workEnded(result.outcome(), result.time());
+            ran += result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED ? 1 : 0;
+            reports.ran(slot.run().slot(), result);
+            if (work.mode() == Mode.IN_TRANSACTION && result.thrown() instanceof SQLException e) {
+                trouble = "its transaction failed, and is tried again: " + e;
+            }
         }
-        trouble = "the last slot was taken under the token " + last.token() + ", and this node leads under the smaller "
-                + lead.token() + ", as after a restart of all nodes without their data directories";
-        if (election instanceof Election real) {
-            LOG.warn("{}: {}; the election is asked for a larger token", name, trouble);
-            real.control().request(new ElectionRequest.TermFloor(last.token()));
-        } else {
-            LOG.warn(
-                    "{}: {}; no slot runs before the election has a larger token. In a test, call lead({}) of the FakeElection",
-                    name,
-                    trouble,
-                    last.token() + 1);
-        }
-    }
 
-    private void tell(Consumer<JobListener> result) {
-        try {
-            result.accept(listener);
-        } catch (RuntimeException e) {
-            LOG.error("{}: its listener failed", name, e);
+        private void callStore(Step step) {
+            try {
+                rows.perform(step);
+            } catch (IOException | SQLException | RuntimeException e) {
+                failed(e);
+            }
+        }
+
+        void failed(Throwable failure) {
+            try {
+                kernel.storeFailed();
+                trouble = "its slots cannot be read or written now: " + failure;
+                reports.setTrouble(trouble);
+                if (BorrowedConnection.isCallersTransaction(failure)) {
+                    reports.tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
+                }
+            } catch (OutOfMemoryError e) {
+                reports.setOutOfMemory();
+            }
         }
     }
 }

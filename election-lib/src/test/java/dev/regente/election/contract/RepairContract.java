@@ -1,6 +1,6 @@
 package dev.regente.election.contract;
 
-import static dev.regente.election.Await.await;
+import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

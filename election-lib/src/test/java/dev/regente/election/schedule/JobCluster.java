@@ -44,7 +44,9 @@ final class JobCluster {
 
     /** Starts a node anew, with this schedule. */
     JobCluster deploy(int node, Schedule schedule) {
-        jobs.put(node, new ScheduledJob("job", schedule, slots, (slot, with) -> work(node, slot), null, clock()));
+        jobs.put(
+                node,
+                new ScheduledJob("job", schedule, slots, SlotWork.plain((slot, with) -> work(node, slot)), clock()));
         return this;
     }
 

@@ -1,0 +1,172 @@
+package dev.regente.election.schedule;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.loop.Log;
+import dev.regente.election.schedule.kernel.DueSlots;
+import dev.regente.election.schedule.kernel.JobNotices;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Passes what happens to a job on to the log, the listener, health checks and the election. Used by one thread at a time. */
+final class JobReports implements JobNotices {
+    private static final Log LOG = Log.of(ScheduledJob.class);
+
+    private final String job;
+    private final Schedule schedule;
+    private volatile JobListener listener = new JobListener() {};
+    /** Why no slot can run now, or null. */
+    private volatile @Nullable String trouble;
+
+    private @Nullable LeaderElection election;
+    private String lastFailure = "";
+    private long comparedFingerprint;
+
+    JobReports(String job, Schedule schedule) {
+        this.job = job;
+        this.schedule = schedule;
+    }
+
+    void setListener(JobListener receiver) {
+        listener = receiver;
+        tell(it -> it.added(job));
+    }
+
+    void setElection(LeaderElection ofPoll) {
+        election = ofPoll;
+    }
+
+    void tell(Consumer<JobListener> result) {
+        try {
+            result.accept(listener);
+        } catch (RuntimeException e) {
+            LOG.error("{}: its listener failed", job, e);
+        }
+    }
+
+    /** Thread-safe. */
+    @Nullable
+    String trouble() {
+        return trouble;
+    }
+
+    /** Keeps the reason why no slot runs, and logs it if it is a new one: the next poll is only a second away. */
+    void setTrouble(@Nullable String now) {
+        if (now != null && !now.equals(trouble)) {
+            LOG.warn("{}: {}", job, now);
+        }
+        trouble = now;
+    }
+
+    void setOutOfMemory() {
+        trouble = "the heap is full";
+    }
+
+    String holdsUp(Instant slot) {
+        return "the slot " + slot + " has failed, and the later ones wait while it is tried again: " + lastFailure;
+    }
+
+    void ran(Instant slot, SlotWork.Result result) {
+        lastFailure = String.valueOf(result.thrown());
+        if (result.outcome() != Outcome.UNFINISHED || result.thrown() != null) {
+            tell(it -> it.ran(job, slot, result.time(), result.thrown()));
+        }
+    }
+
+    @Override
+    public void waits(long limitMillis) {
+        LOG.info(
+                "{}: waits until a run on another node has ended, or that node has been silent for {} ms",
+                job,
+                limitMillis);
+    }
+
+    @Override
+    public void tookLock(long silentMillis) {
+        LOG.warn("{}: the node of the last run has been silent for {} ms, and counts as dead", job, silentMillis);
+    }
+
+    @Override
+    public void foundOpen(Run open, boolean isRepeated) {
+        LOG.warn(
+                "{}: the slot {} was taken under token {} and its work did not end; it is {}",
+                job,
+                open.slot(),
+                open.token(),
+                isRepeated ? "repeated" : "skipped");
+    }
+
+    @Override
+    public void endedLate(Run run) {
+        LOG.warn("{}: the work of the slot {} ended after a newer leader had taken over", job, run.slot());
+    }
+
+    @Override
+    public void missed(int count) {
+        tell(it -> it.missed(job, count));
+    }
+
+    @Override
+    public void needsTokenAbove(long stored, long own) {
+        trouble = "the last slot was taken under the token " + stored + ", and this node leads under the smaller " + own
+                + ", as after a restart of all nodes without their data directories, or a move to another job group";
+        if (election instanceof Election real) {
+            LOG.warn("{}: {}; the election is asked for a larger token", job, trouble);
+            real.control().request(new ElectionRequest.TermFloor(stored));
+        } else {
+            LOG.warn(
+                    "{}: {}; no slot runs before the election has a larger token. In a test, call lead({}) of the FakeElection",
+                    job,
+                    trouble,
+                    stored + 1);
+        }
+    }
+
+    boolean dependsOnZone() {
+        return !schedule.equals(schedule.inDefaultZone(ZoneOffset.UTC));
+    }
+
+    /** Warns if the other schedule is this one in another time zone. Otherwise a release has changed it, which needs no warning. */
+    @Override
+    public void scheduleDiffers(long fingerprint) {
+        if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == fingerprintOf(schedule)) {
+            return;
+        }
+        comparedFingerprint = fingerprint;
+        Set<List<ZoneOffset>> tried = new HashSet<>();
+        Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
+        names.add("+00:00"); // comes first, and is the usual zone of a container
+        for (String name : names) {
+            ZoneId zone = ZoneId.of(name).normalized();
+            // most zones have the same offsets as an earlier one, in the years that a fingerprint covers
+            List<ZoneOffset> offsets = LongStream.range(1617, 1828)
+                    .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
+                    .toList();
+            if (tried.add(offsets) && fingerprintOf(schedule.inDefaultZone(zone)) == fingerprint) {
+                LOG.warn(
+                        "{}: this instance has the time zone {}, and the last leader one like {}, which gives other slots. When the"
+                                + " leader changes, the job can run twice or not at all. Name the zone in its schedule, as in"
+                                + " @Scheduled(zone = \"UTC\"), or give all instances the same zone",
+                        job,
+                        ZoneId.systemDefault(),
+                        zone.equals(ZoneOffset.UTC) ? "UTC" : name);
+                return;
+            }
+        }
+    }
+
+    private static long fingerprintOf(Schedule schedule) {
+        return new DueSlots(schedule::next).fingerprint();
+    }
+}

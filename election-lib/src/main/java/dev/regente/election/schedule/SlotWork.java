@@ -1,0 +1,90 @@
+package dev.regente.election.schedule;
+
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import dev.regente.election.schedule.kernel.Step;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The application's work for a slot, in one of its three forms, and what its end means for the slot. */
+record SlotWork(Mode mode, Call call) {
+    private static final Log LOG = Log.of(ScheduledJob.class);
+    private static final int MOST_CAUSES = 20;
+
+    /** Calls the application, and returns the outcome unless that throws. */
+    @FunctionalInterface
+    interface Call {
+        Outcome run(String row, Step.Work slot, Duration silenceLimit) throws Exception;
+    }
+
+    record Result(Outcome outcome, Duration time, @Nullable Throwable thrown) {}
+
+    static SlotWork plain(ScheduledJob.Work work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWork(Mode.PLAIN, (row, slot, limit) -> {
+            work.run(slot.run().slot(), slot.run().token());
+            return Outcome.ENDED;
+        });
+    }
+
+    static SlotWork inTransaction(JdbcSlots store, ScheduledJob.TransactionWork work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWork(Mode.IN_TRANSACTION, (row, slot, limit) -> {
+            boolean isTaken = store.replaceWith(
+                    row,
+                    JobRows.encode(slot.before()),
+                    JobRows.encode(slot.run().asDone()),
+                    connection -> {
+                        work.run(slot.run().slot(), connection);
+                        return true;
+                    });
+            return isTaken ? Outcome.COMMITTED : Outcome.UNFINISHED;
+        });
+    }
+
+    static SlotWork exactlyOnce(JdbcSlots store, ScheduledJob.CommittingWork work) {
+        Objects.requireNonNull(work, "work");
+        return new SlotWork(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
+            OpenSlot open = new OpenSlot(store, row, slot.run(), limit);
+            work.run(open);
+            if (!open.isMarked()) {
+                throw new IllegalStateException("the work has ended without a commit of its slot");
+            }
+            return Outcome.COMMITTED;
+        });
+    }
+
+    Result run(String job, String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
+        long began = NanoClock.nanos();
+        Outcome outcome;
+        Throwable thrown = null;
+        try {
+            outcome = call.run(row, slot, silenceLimit);
+        } catch (InterruptedException e) {
+            // the slot of interrupted work stays open, and the next leader logs that
+            Thread.currentThread().interrupt();
+            outcome = Outcome.UNFINISHED;
+        } catch (Throwable e) {
+            thrown = e;
+            outcome = switch (mode) {
+                case PLAIN -> repeatsInterrupted && isRefusal(e) ? Outcome.FAILED : Outcome.ENDED;
+                case IN_TRANSACTION -> Outcome.UNFINISHED;
+                case EXACTLY_ONCE -> Outcome.FAILED;
+            };
+            String next = outcome == Outcome.ENDED ? "" : ", and is tried again unless it was committed";
+            LOG.error("{}: the slot {} failed{}", job, slot.run().slot(), next, e);
+        }
+        return new Result(outcome, Duration.ofNanos(NanoClock.nanos() - began), thrown);
+    }
+
+    private static boolean isRefusal(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .limit(MOST_CAUSES)
+                .anyMatch(StaleTokenException.class::isInstance);
+    }
+}

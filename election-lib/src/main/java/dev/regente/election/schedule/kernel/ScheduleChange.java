@@ -1,0 +1,66 @@
+package dev.regente.election.schedule.kernel;
+
+import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds the moment after which the slots of a job count, once in each leadership. The slots of a new schedule begin with the release
+ * that changed it: a job that was moved to a time that has just passed does not run at once. A renamed job goes on after the last slot
+ * of its former name.
+ */
+final class ScheduleChange {
+    private final KnownRows rows;
+    private final DueSlots slots;
+    private final JobNotices notices;
+    private long fingerprint;
+    private Instant since = Instant.MAX;
+    private long sinceToken;
+
+    ScheduleChange(KnownRows rows, DueSlots slots, JobNotices notices) {
+        this.rows = rows;
+        this.slots = slots;
+        this.notices = notices;
+    }
+
+    Instant since() {
+        return since;
+    }
+
+    /**
+     * Returns the next step, or null when {@link #since} is known.
+     *
+     * @param deployed when this node began to use the schedule; not after {@code now}
+     */
+    @Nullable
+    Step find(long token, Instant deployed, Instant now, boolean hasFormerName) {
+        if (sinceToken == token && !since.isAfter(now)) {
+            return null;
+        } else if (rows.lacks(Key.SCHEDULE)) {
+            return rows.read(Key.SCHEDULE);
+        }
+        fingerprint = fingerprint == 0 ? slots.fingerprint() : fingerprint;
+        ScheduleVersion stored = (ScheduleVersion) rows.get(Key.SCHEDULE);
+        boolean differs = stored != null && stored.fingerprint() != fingerprint;
+        // a time in the future comes from a clock that was ahead
+        if (stored == null || differs || stored.since().isAfter(now)) {
+            // a job of an older release has no such row, and its schedule is taken for unchanged
+            ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
+            return rows.replace(Key.SCHEDULE, stored, own, isWritten -> {
+                if (isWritten && differs) {
+                    notices.scheduleDiffers(stored.fingerprint());
+                }
+            });
+        } else if (hasFormerName && rows.lacks(Key.FORMER)) {
+            return rows.read(Key.FORMER);
+        }
+        since = stored.since();
+        sinceToken = token;
+        if (rows.get(Key.FORMER) instanceof Run former && !former.slot().isAfter(now)) {
+            since = former.slot().isAfter(since) ? former.slot() : since;
+        }
+        return null;
+    }
+}

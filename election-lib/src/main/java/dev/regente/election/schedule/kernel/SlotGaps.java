@@ -1,0 +1,105 @@
+package dev.regente.election.schedule.kernel;
+
+import static dev.regente.election.schedule.kernel.Row.Key.gapEnd;
+import static dev.regente.election.schedule.kernel.Row.Key.lastInGap;
+
+import dev.regente.election.schedule.kernel.Row.GapEnd;
+import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.Run;
+import java.time.Instant;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The gaps in the taken slots of a job. A leader whose clock is a day ahead takes a slot of tomorrow, and leaves a gap. The leaders
+ * with the right time then run the slots in the gap.
+ *
+ * <p>A gap has two rows: the last slot that was taken in it or before it, and the slot that ends it. Only the {@value Key#GAPS} gaps that
+ * end last are kept. The slots of a forgotten gap never run, and no slot runs twice: a gap is stored only after the take that leaves it,
+ * and in three writes (empty its end, write its beginning, write its end), so that nobody pairs the rows of two gaps.
+ */
+final class SlotGaps {
+    private final KnownRows rows;
+    private final long writer;
+    private final Set<JobRule> removed;
+    /** The take whose gap is being stored, or null. */
+    private Step.@Nullable Work take;
+
+    private int place;
+    private int writes;
+
+    SlotGaps(KnownRows rows, long writer, Set<JobRule> removed) {
+        this.rows = rows;
+        this.writer = writer;
+        this.removed = removed;
+    }
+
+    private Instant endOf(int gap) {
+        return rows.get(gapEnd(gap)) instanceof GapEnd end ? end.slot() : Instant.MIN;
+    }
+
+    /** Returns the next read that {@link #at} needs, or null. If a gap is replaced between its two reads, a take in it fails. */
+    @Nullable
+    Step read() {
+        for (int gap = 0; gap < Key.GAPS; gap++) {
+            if (rows.lacks(lastInGap(gap))) {
+                return rows.read(lastInGap(gap));
+            } else if (rows.get(lastInGap(gap)) != null && rows.lacks(gapEnd(gap))) {
+                return rows.read(gapEnd(gap));
+            }
+        }
+        return null;
+    }
+
+    /** Returns the row with the last slot of the gap at this moment, or null if all slots at this time were taken. */
+    @Nullable
+    Key at(Instant now) {
+        for (int gap = 0; gap < Key.GAPS; gap++) {
+            boolean isBeforeEnd = now.isBefore(endOf(gap)) || removed.contains(JobRule.GAP_ENDS);
+            if (isBeforeEnd && rows.get(lastInGap(gap)) instanceof Run run && !now.isBefore(run.slot())) {
+                return lastInGap(gap);
+            }
+        }
+        return null;
+    }
+
+    /** Begins to store the gap that this take has left; with null, gives up the one that is being stored. */
+    void leftBy(Step.@Nullable Work newTake) {
+        take = newTake;
+        writes = 0;
+        rows.forget();
+    }
+
+    /** Returns the next step that stores a gap, or null. */
+    @Nullable
+    Step store() {
+        Step read = take != null && writes == 0 ? choosePlace(take.key()) : null;
+        if (take == null || read != null) {
+            return read;
+        }
+        Key key = writes == 1 ? lastInGap(place) : gapEnd(place);
+        Row next =
+                switch (writes) {
+                    case 0 -> new GapEnd(Instant.EPOCH, writer);
+                    case 1 -> new Run(take.before().slot(), take.run().token(), true);
+                    default -> new GapEnd(take.run().slot(), writer);
+                };
+        return rows.replace(key, rows.get(key), next, isWritten -> {
+            if (!isWritten || ++writes == 3) {
+                leftBy(null);
+            }
+        });
+    }
+
+    /** Chooses the gap that ends first, apart from the one in use. Returns the next read for that, or null. */
+    private @Nullable Step choosePlace(Key inUse) {
+        place = inUse.equals(lastInGap(0)) ? 1 : 0;
+        for (int gap = 0; gap < Key.GAPS; gap++) {
+            if (rows.lacks(gapEnd(gap))) {
+                return rows.read(gapEnd(gap));
+            }
+            place = !inUse.equals(lastInGap(gap)) && endOf(gap).isBefore(endOf(place)) ? gap : place;
+        }
+        return rows.lacks(lastInGap(place)) ? rows.read(lastInGap(place)) : null;
+    }
+}
