@@ -25,8 +25,6 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     private static final int MAX_REMEMBERED = 64;
 
     private final Map<String, Long> lastPrinted = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
             return size() > MAX_REMEMBERED;

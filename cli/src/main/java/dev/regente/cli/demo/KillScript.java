@@ -38,8 +38,6 @@ final class KillScript {
 
     /** Thrown if an expected state is not reached in time. */
     static final class StateNotReached extends Exception {
-        private static final long serialVersionUID = 1L;
-
         StateNotReached(String what) {
             super(what + " was not seen within " + TIMEOUT.toSeconds() + " s");
         }

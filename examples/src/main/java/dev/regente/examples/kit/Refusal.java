@@ -7,7 +7,6 @@ import java.util.Arrays;
  * request with the same id.
  */
 public final class Refusal extends RuntimeException {
-    private static final long serialVersionUID = 1L;
     private static final String UNKNOWN_OUTCOME = "outcome.unknown";
 
     private final String code;

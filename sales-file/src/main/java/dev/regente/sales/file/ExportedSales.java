@@ -33,7 +33,6 @@ public final class ExportedSales implements Closeable {
 
     /** Thrown for a line that no export contains. */
     public static final class NotAnExport extends IOException {
-        private static final long serialVersionUID = 1L;
         private final int line;
 
         NotAnExport(int line) {

@@ -5,7 +5,6 @@ import java.util.regex.Pattern;
 
 /** Thrown for a line that is not a valid sale. */
 final class InvalidLine extends Exception {
-    private static final long serialVersionUID = 1L;
     private static final Pattern WIDE_GAP = Pattern.compile("\\s{10,}");
 
     private final String reason;

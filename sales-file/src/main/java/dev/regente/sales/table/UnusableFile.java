@@ -5,8 +5,6 @@ import java.util.List;
 
 /** Thrown when a whole file cannot be read. The message says why, and what to do. */
 public final class UnusableFile extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final String reason;
     private final transient List<String> arguments;
     private transient List<String> headings = List.of();

@@ -11,7 +11,6 @@ import org.sqlite.SQLiteErrorCode;
 
 /** Thrown when the database cannot be opened, read or written. The message is one line for the operator. */
 public final class DatabaseException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
     private static final int PRIMARY_CODE = 0xFF;
     private static final Set<Integer> DISK_CODES = Set.of(
             SQLiteErrorCode.SQLITE_FULL.code, SQLiteErrorCode.SQLITE_IOERR.code, SQLiteErrorCode.SQLITE_READONLY.code);

@@ -40,8 +40,6 @@ public final class SharedDatabase implements SalesData {
 
     /** Thrown when a transaction fails. */
     public static final class WriteFailed extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final boolean surelyNotDone;
         private final long newerToken;
 

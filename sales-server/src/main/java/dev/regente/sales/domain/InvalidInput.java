@@ -2,8 +2,6 @@ package dev.regente.sales.domain;
 
 /** Thrown for an invalid text or number from a user; the message says what is wrong and what to enter. */
 public final class InvalidInput extends IllegalArgumentException {
-    private static final long serialVersionUID = 1L;
-
     private final String field;
 
     /**

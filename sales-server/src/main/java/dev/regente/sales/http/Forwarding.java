@@ -90,8 +90,6 @@ final class Forwarding {
 
     /** The request was given up, because there is another coordinator now. */
     static final class CoordinatorMoved extends Exception {
-        private static final long serialVersionUID = 1L;
-
         CoordinatorMoved() {
             super("there is another coordinator", null, false, false);
         }

@@ -148,8 +148,6 @@ final class ImportRoutes {
 
     /** Carries an {@link UnusableFile} through a stage. */
     private static final class Unusable extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         Unusable(UnusableFile cause) {
             super(cause);
         }

@@ -13,8 +13,6 @@ import java.util.concurrent.CompletionException;
  * programs.
  */
 final class Problem extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     /** The media type of RFC 9457. */
     static final String TYPE = "application/problem+json";
 

@@ -17,8 +17,6 @@ final class RateLimit<K> {
     private final long toleranceNanos;
 
     private final Map<K, Long> fullAtNanos = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<K, Long> eldest) {
             return size() > MAX_CALLERS;

@@ -2,8 +2,6 @@ package dev.regente.sales.log;
 
 /** Thrown when the log did not complete an operation. {@link #surelyNotDone} says whether it may have taken effect. */
 public final class LogException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final boolean surelyNotDone;
     private final boolean leadMoving;
 

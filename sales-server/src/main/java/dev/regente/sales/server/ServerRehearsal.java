@@ -61,8 +61,6 @@ final class ServerRehearsal implements AutoCloseable {
 
     /** The rehearsal did not finish, usually because the machine is busy. */
     private static final class IncompleteRehearsal extends Exception {
-        private static final long serialVersionUID = 1L;
-
         IncompleteRehearsal(String reason) {
             super(reason);
         }

@@ -40,8 +40,6 @@ final class ChildJvm implements AutoCloseable {
 
     /** Thrown when the process ended, or was ended, before it had answered: there is no result. */
     static final class Unfinished extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         private final End end;
 
         Unfinished(String message, End end) {

@@ -29,8 +29,6 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
 
     /** Thrown when a student's files cannot be used. The message has several lines, and says why. */
     static final class Unusable extends Exception {
-        private static final long serialVersionUID = 1L;
-
         private final boolean question;
 
         Unusable(String message) {

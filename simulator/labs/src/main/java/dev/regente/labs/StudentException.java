@@ -4,7 +4,6 @@ import java.util.List;
 
 /** What a student's class threw, with the line of that class and without the lines of the simulator. */
 final class StudentException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
     private static final List<String> OURS = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
 
     private final String text;

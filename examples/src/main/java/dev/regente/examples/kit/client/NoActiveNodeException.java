@@ -7,8 +7,6 @@ import java.util.Collection;
 
 /** Thrown when no known node has answered a request in time. */
 public final class NoActiveNodeException extends IOException {
-    private static final long serialVersionUID = 1L;
-
     private final transient Line request;
     private final boolean reached;
     private final boolean unknownOutcome;

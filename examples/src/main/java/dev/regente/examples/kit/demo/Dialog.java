@@ -35,14 +35,10 @@ public final class Dialog implements ClientCallbacks {
     private final Terminal terminal;
 
     /** Thrown at the end of input; ends the program. */
-    public static final class EndOfInput extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    public static final class EndOfInput extends RuntimeException {}
 
     /** Thrown when the user leaves a question; the menu is shown again. */
-    public static final class Back extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    public static final class Back extends RuntimeException {}
 
     /** Creates a dialog with the messages of a client's package. */
     public Dialog(Messages texts, Terminal terminal) {

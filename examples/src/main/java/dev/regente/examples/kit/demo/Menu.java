@@ -14,9 +14,7 @@ public final class Menu {
     }
 
     /** Thrown by an action to leave its menu. */
-    public static final class Leave extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-    }
+    public static final class Leave extends RuntimeException {}
 
     private final String title;
     /** The actions by what the user types. */

@@ -34,8 +34,6 @@ public final class Passwords {
     private final Semaphore hashingPermits = new Semaphore(2);
 
     private final Map<String, Failures> failures = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Failures> eldest) {
             return size() > MAX_NAMES;

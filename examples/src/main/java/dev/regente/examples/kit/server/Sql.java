@@ -28,8 +28,6 @@ public final class Sql {
 
     /** Thrown when the database fails. */
     public static final class Failure extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         Failure(SQLException cause) {
             super(cause.getMessage(), cause);
         }

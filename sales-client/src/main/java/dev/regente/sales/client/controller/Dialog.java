@@ -23,14 +23,10 @@ final class Dialog {
     }
 
     /** Thrown at the end of input; leaves all menus. */
-    static class EndOfInput extends Exception {
-        private static final long serialVersionUID = 1L;
-    }
+    static class EndOfInput extends Exception {}
 
     /** Thrown for an empty line; returns from a question to its menu. */
-    static final class BackToMenu extends EndOfInput {
-        private static final long serialVersionUID = 1L;
-    }
+    static final class BackToMenu extends EndOfInput {}
 
     Texts texts() {
         return texts;

@@ -10,8 +10,6 @@ import java.util.List;
  * user's language; the exception's own message is for logs.
  */
 public final class SalesException extends Exception {
-    private static final long serialVersionUID = 1L;
-
     /** The server's reason for a wrong password, which does not concern the session. */
     public static final String WRONG_LOGIN = "wrong-login";
 

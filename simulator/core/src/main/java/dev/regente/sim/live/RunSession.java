@@ -43,8 +43,6 @@ public final class RunSession {
 
     /** Thrown when a request refers to an earlier state of the run. */
     public static final class OldState extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-
         OldState() {
             super("the run went on in another window");
         }

@@ -4,8 +4,6 @@ import java.util.List;
 
 /** Thrown for an invalid scenario. The message says in one line where the error is and how to correct it. */
 public class ScenarioException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
     private final List<String> path;
 
     /** Creates an exception with this message. */

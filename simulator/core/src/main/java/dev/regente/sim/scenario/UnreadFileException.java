@@ -2,8 +2,6 @@ package dev.regente.sim.scenario;
 
 /** Thrown if a scenario names a file where none can be read, as in a browser or a recorded run. */
 final class UnreadFileException extends ScenarioException {
-    private static final long serialVersionUID = 1L;
-
     UnreadFileException(ScenarioException withPosition) {
         super(withPosition.getMessage(), null);
     }

@@ -20,8 +20,6 @@ public final class CausalClocks {
     private final long[] lamport;
     private final long[][] vectors;
     private final Map<Object, Stamp> inFlight = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
         @Override
         protected boolean removeEldestEntry(Map.Entry<Object, Stamp> eldest) {
             return size() > IN_FLIGHT;

@@ -32,8 +32,6 @@ public final class HandlerWatch {
 
     /** Thrown if a kernel does not return. */
     public static final class NoReturn extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         NoReturn(String message) {
             super(message);
         }

@@ -2,7 +2,6 @@ package dev.regente.sim.process;
 
 /** An error that a kernel's program reported, or a breach of the protocol. Its text is all: it has no stack trace. */
 public final class KernelFailure extends RuntimeException {
-    private static final long serialVersionUID = 1L;
     private static final int MAX_TEXT = 600;
 
     private final boolean end;

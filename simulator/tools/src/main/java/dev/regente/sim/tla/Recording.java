@@ -47,8 +47,6 @@ abstract class Recording implements Checker {
 
     /** Thrown at a fault that the model does not describe. */
     static final class OutsideModel extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
         OutsideModel(String what) {
             super(what, null, false, false);
         }
