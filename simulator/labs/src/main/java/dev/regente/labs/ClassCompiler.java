@@ -2,6 +2,7 @@ package dev.regente.labs;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.files.Resources;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -121,6 +122,6 @@ final class ClassCompiler {
     }
 
     private static String classPath() {
-        return Program.location(Kernel.class) + File.pathSeparator + Program.location(Setting.class);
+        return Resources.location(Kernel.class) + File.pathSeparator + Resources.location(Setting.class);
     }
 }

@@ -2,12 +2,11 @@ package dev.regente.labs;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.regente.sim.files.Resources;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -81,9 +80,7 @@ final class GradescopeCommand extends LabCommand.Base {
     }
 
     private static void script(String resource, Path to) throws IOException {
-        try (InputStream in = GradescopeCommand.class.getResourceAsStream(resource)) {
-            Files.writeString(to, new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
-        }
+        Files.writeString(to, Resources.text(GradescopeCommand.class, resource).replace("\r\n", "\n"));
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 

@@ -4,9 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.regente.sim.files.Resources;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -88,7 +88,7 @@ final class NewCommand extends LabCommand.Base {
         write(project.resolve("src/main/java").resolve(lab.kernel() + ".java"), files.starter(lab.kernel(), words));
         write(project.resolve("README.md"), files.text(language + "README.md"));
         String debugging = words.portuguese() ? "debugging.pt-BR.md" : "debugging.md";
-        write(project.resolve("DEBUGGING.md"), resource("/labs/" + debugging));
+        write(project.resolve("DEBUGGING.md"), Resources.text(NewCommand.class, "/labs/" + debugging));
         String release = NewCommand.class.getPackage().getImplementationVersion();
         String version = release == null ? "0-SNAPSHOT" : release;
         write(project.resolve("pom.xml"), pom(files.name(), version));
@@ -144,15 +144,9 @@ final class NewCommand extends LabCommand.Base {
     }
 
     /** Returns a Maven project for editors, with the library in it. Testing a lab needs no Maven. */
-    private static String pom(String name, String version) throws IOException {
-        return resource("pom.xml")
+    private static String pom(String name, String version) {
+        return Resources.text(NewCommand.class, "pom.xml")
                 .replace("LAB_NAME", name.replaceAll("[^A-Za-z0-9_.-]", "-"))
                 .replace("REGENTE_VERSION", version);
-    }
-
-    private static String resource(String name) throws IOException {
-        try (var in = NewCommand.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        }
     }
 }

@@ -7,8 +7,6 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.Constructor;
-import java.net.URISyntaxException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -190,16 +188,6 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
             warnings.add(wire.text());
         }
         return new Program(className, classes, warnings);
-    }
-
-    /** Returns the jar or directory that contains a class. */
-    static Path location(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException(e);
-        }
     }
 
     /** Nothing to release: the classes are in memory. */

@@ -2,8 +2,8 @@ package dev.regente.labs;
 
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.files.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -45,8 +45,8 @@ final class ProjectLibrary {
 
     /** Writes the repository into this directory. */
     static void write(Path repository, String version) throws IOException {
-        write(repository, "election-lib", version, Program.location(Kernel.class));
-        write(repository, "simulator-core", version, Program.location(Setting.class));
+        write(repository, "election-lib", version, Resources.location(Kernel.class));
+        write(repository, "simulator-core", version, Resources.location(Setting.class));
     }
 
     private static void write(Path repository, String name, String version, Path classes) throws IOException {
@@ -70,12 +70,10 @@ final class ProjectLibrary {
         zip(directory.resolve(file + "-sources.jar"), sources(name));
     }
 
-    private static Map<String, byte[]> sources(String name) throws IOException {
+    private static Map<String, byte[]> sources(String name) {
         Map<String, byte[]> sources = new TreeMap<>();
         for (String type : SOURCES.get(name)) {
-            try (InputStream in = ProjectLibrary.class.getResourceAsStream("/sources/" + type + ".java")) {
-                sources.put(type + ".java", in.readAllBytes());
-            }
+            sources.put(type + ".java", Resources.bytes(ProjectLibrary.class, "/sources/" + type + ".java"));
         }
         return sources;
     }

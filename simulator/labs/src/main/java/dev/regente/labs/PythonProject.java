@@ -1,10 +1,8 @@
 package dev.regente.labs;
 
+import dev.regente.sim.files.Resources;
 import dev.regente.sim.process.Python;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -20,8 +18,8 @@ final class PythonProject {
 
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)]\\((?!http)[^)]*\\)");
 
-    private static final String PAGE_NAMES = resource("python_names.txt");
-    private static final String HINT_NAMES = resource("python_hints.txt");
+    private static final String PAGE_NAMES = Resources.text(PythonProject.class, "python_names.txt");
+    private static final String HINT_NAMES = Resources.text(PythonProject.class, "python_hints.txt");
 
     private PythonProject() {}
 
@@ -34,7 +32,8 @@ final class PythonProject {
             starter = COMMENT.matcher(lab.text("en/" + file))
                     .replaceAll(comment -> Matcher.quoteReplacement(comment.group(1) + words.reason(comment.group(2))));
         }
-        String manual = resource(words.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
+        String manual =
+                Resources.text(PythonProject.class, words.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
         Map<String, String> files = new LinkedHashMap<>();
         files.put(file, starter);
         files.put("README.md", inPython(lab.text(language + "README.md"), kernel));
@@ -64,13 +63,5 @@ final class PythonProject {
             result = result.replaceAll(java, Matcher.quoteReplacement(lines.next()));
         }
         return result;
-    }
-
-    private static String resource(String name) {
-        try (InputStream in = PythonProject.class.getResourceAsStream(name)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 }

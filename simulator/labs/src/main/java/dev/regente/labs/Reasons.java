@@ -1,9 +1,6 @@
 package dev.regente.labs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.regente.sim.files.Resources;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -117,17 +114,14 @@ final class Reasons {
 
     private static List<Sentence> read(String file) {
         List<Sentence> sentences = new ArrayList<>();
-        try (InputStream in = Reasons.class.getResourceAsStream(file)) {
-            Iterator<String> lines = new String(in.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> !line.isBlank() && !line.startsWith("#"))
-                    .iterator();
-            while (lines.hasNext()) {
-                sentences.add(Sentence.of(lines.next(), lines.next()));
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        Iterator<String> lines = Resources.text(Reasons.class, file)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .iterator();
+        while (lines.hasNext()) {
+            sentences.add(Sentence.of(lines.next(), lines.next()));
         }
+
         return List.copyOf(sentences);
     }
 }

@@ -4,13 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sim.scenario.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -102,16 +101,8 @@ final class Results {
     }
 
     private String digest(List<? extends SourceFile> files) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(circumstances.getBytes(StandardCharsets.UTF_8));
-            for (SourceFile file : files) {
-                digest.update((file.name() + "\0" + file.text().length() + "\0" + file.text())
-                        .getBytes(StandardCharsets.UTF_8));
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        StringBuilder all = new StringBuilder(circumstances);
+        files.forEach(file -> all.append(file.name() + "\0" + file.text().length() + "\0" + file.text()));
+        return Sha256.of(all.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -1,8 +1,8 @@
 package dev.regente.labs;
 
+import dev.regente.sim.files.Resources;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -98,10 +98,7 @@ final class Sandbox implements AutoCloseable {
         if (File.separatorChar != '/') {
             return List.of();
         }
-        Path script = directory.resolve("sandbox.sh");
-        try (InputStream in = Sandbox.class.getResourceAsStream("sandbox.sh")) {
-            Files.copy(in, script);
-        }
+        Path script = Files.write(directory.resolve("sandbox.sh"), Resources.bytes(Sandbox.class, "sandbox.sh"));
         List<String> prefix = new ArrayList<>(List.of(
                 "unshare",
                 "--user",

@@ -1,9 +1,7 @@
 package dev.regente.labs;
 
+import dev.regente.sim.files.Resources;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -122,19 +120,15 @@ final class Similarity {
 
     /** Adds the solutions that are public in the repository. This program has only the hashes of their sequences. */
     void addPublished() {
-        try (InputStream in = Similarity.class.getResourceAsStream("published.txt")) {
-            new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(line -> {
-                String[] parts = line.split(" ");
-                List<Integer> sequences = Stream.of(parts)
-                        .skip(1)
-                        .map(hash -> Integer.parseUnsignedInt(hash, Character.MAX_RADIX))
-                        .sorted()
-                        .toList();
-                add(new Program(parts[0], sequences, true));
-            });
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        Resources.text(Similarity.class, "published.txt").lines().forEach(line -> {
+            String[] parts = line.split(" ");
+            List<Integer> sequences = Stream.of(parts)
+                    .skip(1)
+                    .map(hash -> Integer.parseUnsignedInt(hash, Character.MAX_RADIX))
+                    .sorted()
+                    .toList();
+            add(new Program(parts[0], sequences, true));
+        });
     }
 
     /**

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 final class Forbidden {
     private static final String TIME = "use host.now(), or a timer";
     private static final String CHANCE = "use host.choose(label, n), or the range of a timer";
-    private static final String THREADS =
+    static final String THREADS =
             "a handler runs alone and to its end: no threads and no locks; ask of other kernels by a notice";
     private static final String OUTSIDE =
             "use host.persist for what must last, host.explain for what people should read";

@@ -1,14 +1,13 @@
 package dev.regente.sim.determinism;
 
+import dev.regente.sim.scenario.Sha256;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -94,13 +93,9 @@ public final class KernelLint {
             // the library for byte code does not know a newer Java: the digest has the classes read so far
             lint.waiting.clear();
         }
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            lint.code.values().forEach(digest::update);
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        ByteArrayOutputStream all = new ByteArrayOutputStream();
+        lint.code.values().forEach(all::writeBytes);
+        return Sha256.of(all.toByteArray());
     }
 
     private void readAll(Class<?> kernel) {
@@ -181,11 +176,7 @@ public final class KernelLint {
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] exceptions) {
             if ((access & Opcodes.ACC_SYNCHRONIZED) != 0) {
-                found(
-                        name,
-                        0,
-                        "is synchronized",
-                        Forbidden.instead("java/lang/Thread", "start").orElseThrow());
+                found(name, 0, "is synchronized", Forbidden.THREADS);
             }
             return new Body(name);
         }
@@ -237,11 +228,7 @@ public final class KernelLint {
             @Override
             public void visitInsn(int opcode) {
                 if (opcode == Opcodes.MONITORENTER) {
-                    found(
-                            method,
-                            line,
-                            "locks",
-                            Forbidden.instead("java/lang/Thread", "start").orElseThrow());
+                    found(method, line, "locks", Forbidden.THREADS);
                 }
             }
 

@@ -1,9 +1,5 @@
 package dev.regente.sim.files;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,21 +11,15 @@ public final class BundledScenarios {
 
     /** Returns the names, in the order of the index. */
     public static List<String> names() {
-        return text("index.txt").orElseThrow().lines().toList();
+        return text("index.txt").lines().toList();
     }
 
     /** Returns the text of the scenario with this name. */
     public static Optional<String> find(String name) {
-        return names().contains(name) ? text(name + ".yaml") : Optional.empty();
+        return names().contains(name) ? Optional.of(text(name + ".yaml")) : Optional.empty();
     }
 
-    private static Optional<String> text(String file) {
-        try (InputStream in = BundledScenarios.class.getResourceAsStream(FOLDER + file)) {
-            return in == null
-                    ? Optional.empty()
-                    : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    private static String text(String file) {
+        return Resources.text(BundledScenarios.class, FOLDER + file).replace("\r\n", "\n");
     }
 }

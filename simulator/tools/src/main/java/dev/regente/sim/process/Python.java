@@ -1,12 +1,11 @@
 package dev.regente.sim.process;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.sim.files.Resources;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.Sha256;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,11 +86,7 @@ public record Python(Path executable, Path prefix) {
 
     /** Returns the text of the package. */
     public static String packageText() {
-        try (InputStream in = Python.class.getResourceAsStream(PACKAGE)) {
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(Python.class, PACKAGE);
     }
 
     /**

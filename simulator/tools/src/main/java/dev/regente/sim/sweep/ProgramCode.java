@@ -1,5 +1,7 @@
 package dev.regente.sim.sweep;
 
+import static dev.regente.sim.files.Resources.location;
+
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Program;
@@ -8,7 +10,6 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -29,12 +30,12 @@ final class ProgramCode {
      */
     static String checksum(Scenario scenario) {
         ScenarioRun run = new ScenarioRun(scenario);
-        TreeSet<Path> places = new TreeSet<>(List.of(place(Kernel.class), place(Simulation.class)));
-        places.add(place(run.system().getClass()));
+        TreeSet<Path> places = new TreeSet<>(List.of(location(Kernel.class), location(Simulation.class)));
+        places.add(location(run.system().getClass()));
         if (!Algorithms.namesOwnKernel(scenario.cluster())) {
             for (Program.Part<?> part :
                     run.open().program().parts(scenario.cluster().ids().get(0))) {
-                places.add(place(part.kernel().getClass()));
+                places.add(location(part.kernel().getClass()));
             }
         }
         CRC32 sum = new CRC32();
@@ -52,15 +53,6 @@ final class ProgramCode {
             throw new UncheckedIOException(e);
         }
         return String.format("%08x", sum.getValue());
-    }
-
-    private static Path place(Class<?> type) {
-        try {
-            return Path.of(
-                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("Java names a place that is no address", e);
-        }
     }
 
     private static void add(Path root, CRC32 sum) throws IOException {

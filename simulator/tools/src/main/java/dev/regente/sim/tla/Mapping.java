@@ -1,11 +1,11 @@
 package dev.regente.sim.tla;
 
 import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.files.Resources;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -122,7 +122,7 @@ public final class Mapping {
      *
      * @throws ScenarioException if there is none, or its model does not describe the scenario
      */
-    public static Mapping of(Scenario scenario) throws IOException {
+    public static Mapping of(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         refuseIf(
                 !scenario.system().equals("election")
@@ -164,8 +164,7 @@ public final class Mapping {
         }
     }
 
-    private static Mapping shipped(String model, String description, String constants, Supplier<Recording> recordings)
-            throws IOException {
+    private static Mapping shipped(String model, String description, String constants, Supplier<Recording> recordings) {
         String module = model + "Trace";
         Map<String, String> files =
                 Map.of(model + ".tla", resource(model + ".tla"), module + ".tla", resource("trace/" + module + ".tla"));
@@ -173,13 +172,8 @@ public final class Mapping {
     }
 
     /** Returns a file of {@code docs/spec}. */
-    static String resource(String name) throws IOException {
-        try (InputStream in = Mapping.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("this build lacks docs/spec/" + name);
-            }
-            return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
-        }
+    static String resource(String name) {
+        return new String(Resources.bytes(Mapping.class, name), StandardCharsets.ISO_8859_1);
     }
 
     /** What the runs are checked against, for a report. */

@@ -1,12 +1,11 @@
 package dev.regente.sim.view;
 
 import dev.regente.sim.files.BundledScenarios;
+import dev.regente.sim.files.Resources;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * The playground as a folder for any static web server.
@@ -44,9 +43,7 @@ public final class PlaygroundSite {
         }
 
         void copyImage(Path folder) throws IOException {
-            try (InputStream in = PlaygroundSite.class.getResourceAsStream(image)) {
-                Files.copy(in, folder.resolve(PREVIEW), StandardCopyOption.REPLACE_EXISTING);
-            }
+            Files.write(folder.resolve(PREVIEW), Resources.bytes(PlaygroundSite.class, image));
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.regente.sim.view;
 
+import dev.regente.sim.files.Resources;
 import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
@@ -114,14 +114,7 @@ public final class ViewerPage implements AutoCloseable {
     }
 
     static String resource(String name) {
-        try (InputStream in = ViewerPage.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("the page's " + name + " is missing");
-            }
-            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return Resources.text(ViewerPage.class, name);
     }
 
     @Override

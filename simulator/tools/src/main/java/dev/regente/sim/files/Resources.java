@@ -1,0 +1,44 @@
+package dev.regente.sim.files;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+
+/** Reads the files that come with this program. A name is relative to the owner's package, unless it begins with a slash. */
+public final class Resources {
+    private Resources() {}
+
+    /**
+     * Returns the content of a resource.
+     *
+     * @throws IllegalStateException if this build lacks it
+     */
+    public static byte[] bytes(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException("this build lacks " + name);
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the content of a resource in UTF-8. */
+    public static String text(Class<?> owner, String name) {
+        return new String(bytes(owner, name), StandardCharsets.UTF_8);
+    }
+
+    /** Returns the jar or directory that contains a class. */
+    public static Path location(Class<?> type) {
+        try {
+            return Path.of(
+                    type.getProtectionDomain().getCodeSource().getLocation().toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}
