@@ -2,11 +2,11 @@ package dev.regente.labs;
 
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -58,7 +58,7 @@ final class ChildJvm implements AutoCloseable {
     }
 
     /** Starts the process with this main class. */
-    ChildJvm(Sandbox sandbox, Class<?> main) throws IOException {
+    ChildJvm(Sandbox sandbox, Class<?> main) {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx96m",
@@ -71,13 +71,11 @@ final class ChildJvm implements AutoCloseable {
                 "-cp",
                 CLASS_PATH,
                 main.getName()));
-        ProcessBuilder builder = new ProcessBuilder(sandbox.command(command))
-                .directory(sandbox.workingDirectory().toFile());
-        // removes all variables but SystemRoot, which Windows needs to start any program
-        Map<String, String> environment = builder.environment();
-        environment.keySet().removeIf(name -> !name.equalsIgnoreCase("SystemRoot"));
-        environment.put("LC_ALL", "C.UTF-8"); // else Java opens no file with an accent in its path
-        process = builder.start();
+        try {
+            process = sandbox.builder(sandbox.command(command)).start();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         wire = new Wire(process.getInputStream(), process.getOutputStream());
     }
 

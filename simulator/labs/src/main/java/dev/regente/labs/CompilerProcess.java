@@ -1,6 +1,6 @@
 package dev.regente.labs;
 
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
@@ -53,8 +53,8 @@ final class CompilerProcess implements AutoCloseable {
             }
             boolean question = wire.flag();
             throw new Program.Unusable(wire.text(), question);
-        } catch (IOException e) {
-            ChildJvm.Unfinished failure = jvm == null ? ChildJvm.ended(e) : jvm.failure(e);
+        } catch (UncheckedIOException e) {
+            ChildJvm.Unfinished failure = jvm == null ? ChildJvm.ended(e.getCause()) : jvm.failure(e.getCause());
             close();
             throw failure;
         }

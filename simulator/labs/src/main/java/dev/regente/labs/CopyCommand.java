@@ -1,14 +1,8 @@
 package dev.regente.labs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -31,23 +25,7 @@ final class CopyCommand extends LabCommand.Base {
         if (!NewCommand.isEmpty(to)) {
             throw new IllegalArgumentException(words.say("exists", to));
         }
-        Set<String> names = new TreeSet<>(Set.of("lab.yaml", NewCommand.SEARCH));
-        for (JsonNode test : new YAMLMapper().readTree(files.text("lab.yaml")).path("tests")) {
-            names.addAll(Lab.scenarioFiles(test));
-        }
-        for (String language : new String[] {"en/", "pt/"}) {
-            names.add(language + "README.md");
-            names.add(language + lab.kernel() + ".java");
-            names.add(language + PythonSource.fileOf(lab.kernel()));
-        }
-        for (String each : names) {
-            Optional<String> text = files.read(each); // a class may be in English only
-            if (text.isPresent()) {
-                Path file = to.resolve(each);
-                Files.createDirectories(file.toAbsolutePath().getParent());
-                Files.writeString(file, text.get());
-            }
-        }
+        files.copy(lab.kernel(), to, NewCommand.SEARCH, "en/README.md", "pt/README.md");
         out.println(words.say("copied", to));
         return LabCommand.PASSED;
     }

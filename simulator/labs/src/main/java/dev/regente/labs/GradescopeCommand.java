@@ -1,9 +1,6 @@
 package dev.regente.labs;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.regente.sim.files.Resources;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -14,13 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -65,7 +56,7 @@ final class GradescopeCommand extends LabCommand.Base {
                     zip.getPath("secret"),
                     secret == null ? new SecureRandom().generateSeed(16) : Files.readAllBytes(secret));
             Files.writeString(zip.getPath("language"), words.portuguese() ? "pt" : "en");
-            copyLab(files, lab, zip.getPath("lab"));
+            files.copy(lab.kernel(), zip.getPath("lab"));
             Path lib = Files.createDirectory(zip.getPath("lib"));
             int number = 0;
             for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
@@ -84,23 +75,6 @@ final class GradescopeCommand extends LabCommand.Base {
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    private static void copyLab(LabFiles files, Lab lab, Path to) throws IOException {
-        List<String> names = new ArrayList<>(List.of("lab.yaml"));
-        for (JsonNode test : new YAMLMapper().readTree(files.text("lab.yaml")).path("tests")) {
-            names.addAll(Lab.scenarioFiles(test));
-        }
-        names.addAll(List.of("en/" + lab.kernel() + ".java", "pt/" + lab.kernel() + ".java"));
-        String python = PythonSource.fileOf(lab.kernel());
-        names.addAll(List.of("en/" + python, "pt/" + python));
-        for (String each : names) {
-            Optional<String> text = files.read(each);
-            if (text.isPresent()) {
-                Files.createDirectories(to.resolve(each).getParent());
-                Files.writeString(to.resolve(each), text.get());
-            }
-        }
-    }
-
     /** Returns an entry of the class path as a jar without the bundled labs: submissions can read the libraries. */
     private static byte[] library(Path entry) throws IOException {
         if (Files.isDirectory(entry)) {
@@ -112,17 +86,8 @@ final class GradescopeCommand extends LabCommand.Base {
     }
 
     private static byte[] withoutLabs(Path root) throws IOException {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (ZipOutputStream jar = new ZipOutputStream(bytes);
-                Stream<Path> all = Files.walk(root)) {
-            for (Path file : all.filter(Files::isRegularFile).sorted().toList()) {
-                String name = root.relativize(file).toString().replace('\\', '/');
-                if (!name.startsWith("labs/")) {
-                    jar.putNextEntry(new ZipEntry(name));
-                    Files.copy(file, jar);
-                }
-            }
-        }
-        return bytes.toByteArray();
+        Map<String, byte[]> files = ProjectLibrary.filesIn(root);
+        files.keySet().removeIf(name -> name.startsWith("labs/"));
+        return ProjectLibrary.jar(files);
     }
 }

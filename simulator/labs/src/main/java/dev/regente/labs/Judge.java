@@ -29,18 +29,10 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Runs a student's kernel through the tests of a lab. Results depend only on virtual time and counted events. */
-final class Judge {
+record Judge(Lab lab, KernelFactory kernels) {
     private static final int HIGHEST_ID = 99;
     /** Far more than a lab needs: a class that answers each message with another one must come to an end. */
     private static final long MAX_EVENTS = 100_000;
-
-    private final Lab lab;
-    private final KernelFactory kernels;
-
-    Judge(Lab lab, KernelFactory kernels) {
-        this.lab = lab;
-        this.kernels = kernels;
-    }
 
     /**
      * The result of a test.

@@ -10,12 +10,12 @@ import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * The main class of the JVM that runs a student's class, and reports what the kernels do. For a hidden test it gets one
@@ -37,20 +37,20 @@ final class KernelHost {
     }
 
     /** Runs the class that the grader sends. */
-    public static void main(String[] args) throws IOException {
+    public static void main(String[] args) {
         PrintStream report = System.err;
         Wire wire = new Wire(System.in, new FileOutputStream(FileDescriptor.out));
         Printed.captureStandardStreams();
         new KernelHost(wire, HandlerLimit.start(report, MAX_HANDLER_SECONDS)).serve();
     }
 
-    private void serve() throws IOException {
+    private void serve() {
         while (true) {
             Op request = Op.read(wire);
             switch (request) {
-                case LOAD -> load();
+                case LOAD -> factory = Program.read(wire).inThisJvm();
                 case BEGIN -> clear(wire.flag());
-                case CREATE -> quietly(() -> create(setting()));
+                case CREATE -> quietly(() -> create(wire.record(Setting.class)));
                 case EVENT -> {
                     ReportedKernel kernel = kernels.get(wire.integer());
                     long now = wire.number();
@@ -64,18 +64,14 @@ final class KernelHost {
                     quietly(() -> kernel.restore(state));
                 }
                 case REHEARSE -> rehearse();
-                default -> throw new IOException("not a request: " + request);
+                default -> throw Wire.broken("not a request: " + request);
             }
             wire.flush();
         }
     }
 
-    /** A request whose failure was already reported. */
-    private interface Step {
-        void run() throws IOException;
-    }
-
-    private static void quietly(Step step) throws IOException {
+    /** Runs a step whose failure is reported to the grader, and must not end this JVM. */
+    private static void quietly(Runnable step) {
         try {
             step.run();
         } catch (StudentException e) {
@@ -83,18 +79,14 @@ final class KernelHost {
         }
     }
 
-    private void load() throws IOException {
-        factory = Program.read(wire).inThisJvm();
-    }
-
     private void clear(boolean search) {
         kernels.clear();
         messages = new SentMessages(search);
     }
 
-    private void rehearse() throws IOException {
+    private void rehearse() {
         clear(false);
-        Lab lab = Lab.readVisible(wire);
+        Lab lab = wire.record(Lab.class);
         long seed = wire.number();
         try {
             new Judge(lab, this::create).rehearse(lab.tests().get(0), seed);
@@ -113,34 +105,24 @@ final class KernelHost {
         });
     }
 
-    /** A step of the student's code. */
-    private interface Attempt<T> {
-        T run() throws IOException;
-    }
-
     /** Runs a step of the student's code within its time limit, and reports how it ended. */
-    private <T> T attempt(Attempt<T> step) {
+    private <T> T attempt(Supplier<T> step) {
+        limit.begin();
+        T result;
         try {
-            limit.begin();
-            T result;
-            try {
-                result = step.run();
-            } catch (StudentException e) {
-                threw(e);
-                throw e;
-            } finally {
-                limit.end();
-            }
-            Op.DONE.write(wire);
-            return result;
-        } catch (IOException e) {
-            throw new java.io.UncheckedIOException(e);
+            result = step.get();
+        } catch (StudentException e) {
+            threw(e);
+            throw e;
+        } finally {
+            limit.end();
         }
+        Op.DONE.write(wire);
+        return result;
     }
 
-    private void threw(StudentException e) throws IOException {
-        Op.THREW.write(wire);
-        wire.text(e.toString());
+    private void threw(StudentException e) {
+        Op.THREW.write(wire).text(e.toString());
         StackTraceElement[] line = e.getStackTrace();
         wire.flag(line.length > 0);
         if (line.length > 0) {
@@ -165,12 +147,7 @@ final class KernelHost {
         @Override
         public void on(Event<Object> event, Host<Object> host) {
             long now = host.now();
-            try {
-                Op.CALL.write(wire);
-                wire.number(number).number(now);
-            } catch (IOException e) {
-                throw new java.io.UncheckedIOException(e);
-            }
+            Op.CALL.write(wire).number(number).number(now);
             handle(event, host, now);
         }
 
@@ -185,8 +162,7 @@ final class KernelHost {
         public Value save() {
             return attempt(() -> {
                 Value state = kernel.save();
-                Op.STATE.write(wire);
-                wire.value(state);
+                Op.STATE.write(wire).value(state);
                 return state;
             });
         }
@@ -200,37 +176,7 @@ final class KernelHost {
         }
     }
 
-    private Setting setting() throws IOException {
-        NodeId self = NodeId.of(wire.integer());
-        List<NodeId> nodes = new ArrayList<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            nodes.add(NodeId.of(wire.integer()));
-        }
-        int index = wire.integer();
-        boolean starts = wire.flag();
-        boolean restarted = wire.flag();
-        int leader = wire.integer();
-        long timeout = wire.number();
-        long heartbeat = wire.number();
-        Map<String, String> settings = new TreeMap<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            settings.put(wire.text(), wire.text());
-        }
-        List<NodeId> neighbours = Value.rec("").with("all", wire.value()).nodes("all");
-        return new Setting(
-                self,
-                nodes,
-                index,
-                starts,
-                restarted,
-                leader == 0 ? null : NodeId.of(leader),
-                timeout,
-                heartbeat,
-                settings,
-                neighbours);
-    }
-
-    private Event<Object> event() throws IOException {
+    private Event<Object> event() {
         String kind = wire.text();
         return switch (kind) {
             case "started" -> {
@@ -247,7 +193,7 @@ final class KernelHost {
             case "up" -> new Event.LinkUp<>(NodeId.of(wire.integer()));
             case "down" -> new Event.LinkDown<>(NodeId.of(wire.integer()));
             case "sale" -> new Event.Asked<>(new Sale(wire.text().intern()));
-            default -> throw new IOException("unknown: " + kind);
+            default -> throw Wire.broken("unknown: " + kind);
         };
     }
 }

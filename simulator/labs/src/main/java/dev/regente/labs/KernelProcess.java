@@ -9,11 +9,12 @@ import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
-import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
 
 /**
  * Runs a student's class in a {@link ChildJvm}, which is started again after it has ended. The kernels created here
@@ -42,20 +43,15 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         this.maxSeconds = maxSeconds;
     }
 
-    /** An exchange with the process. */
-    private interface Exchange<T> {
-        T run() throws IOException;
-    }
-
     /** Runs an exchange. Once the process has ended, each one fails, which ends the run. */
-    private <T> T exchange(Exchange<T> exchange) {
+    private <T> T exchange(Supplier<T> exchange) {
         if (failure != null) {
             throw failure;
         }
         try {
-            return exchange.run();
-        } catch (IOException e) {
-            failure = jvm == null ? ChildJvm.ended(e) : jvm.failure(e);
+            return exchange.get();
+        } catch (UncheckedIOException e) {
+            failure = jvm == null ? ChildJvm.ended(e.getCause()) : jvm.failure(e.getCause());
             close();
             throw failure;
         }
@@ -73,15 +69,12 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                 jvm = new ChildJvm(sandbox, KernelHost.class);
                 jvm.endAfter(maxSeconds, timer);
                 wire = jvm.wire();
-                Op.LOAD.write(wire);
-                program.write(wire);
+                program.write(Op.LOAD.write(wire));
             }
-            (rehearsed ? Op.REHEARSE : Op.BEGIN).write(wire);
             if (rehearsed) {
-                lab.writeVisible(test, seed, wire);
-                wire.number(seed).flush();
+                Op.REHEARSE.write(wire).record(lab.only(test)).number(seed).flush();
             } else {
-                wire.flag(test.search() != null);
+                Op.BEGIN.write(wire).flag(test.search() != null);
             }
             return null;
         });
@@ -98,7 +91,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         });
     }
 
-    private void skip(Op op) throws IOException {
+    private void skip(Op op) {
         switch (op) {
             case END -> ended = true;
             case CALL -> {
@@ -113,7 +106,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /** Reads the effects of a step until its end, and applies them. After an error the other effects are void. */
-    private Value finish(Host<Sent> host) throws IOException {
+    private Value finish(Host<Sent> host) {
         RuntimeException error = null;
         Value state = null;
         while (true) {
@@ -141,7 +134,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    private StudentException thrown() throws IOException {
+    private StudentException thrown() {
         String text = wire.text();
         return wire.flag()
                 ? new StudentException(
@@ -150,7 +143,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
     }
 
     /** Reads an effect and applies it, unless the host is null. */
-    private void apply(Op op, Host<Sent> host) throws IOException {
+    private void apply(Op op, Host<Sent> host) {
         switch (op) {
             case SEND -> {
                 int to = wire.integer();
@@ -200,14 +193,13 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                     host.explain(Explanation.of(key));
                 }
             }
-            default -> throw new IOException("not an effect: " + op);
+            default -> throw Wire.broken("not an effect: " + op);
         }
     }
 
-    private void answer(long answer) throws IOException {
+    private void answer(long answer) {
         if (!rehearsed) {
-            Op.ANSWER.write(wire);
-            wire.number(answer).flush();
+            Op.ANSWER.write(wire).number(answer).flush();
         }
     }
 
@@ -215,34 +207,11 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
     public Kernel<?> kernel(Setting setting) {
         return exchange(() -> {
             if (!rehearsed) {
-                Op.CREATE.write(wire);
-                write(setting);
-                wire.flush();
+                Op.CREATE.write(wire).record(setting).flush();
             }
             finish(null);
             return new Remote(kernels++);
         });
-    }
-
-    private void write(Setting setting) throws IOException {
-        wire.number(setting.self().number()).number(setting.nodes().size());
-        for (NodeId node : setting.nodes()) {
-            wire.number(node.number());
-        }
-        wire.number(setting.index())
-                .flag(setting.starts())
-                .flag(setting.restarted())
-                .number(
-                        setting.initialLeader() == null
-                                ? 0
-                                : setting.initialLeader().number())
-                .number(setting.timeoutNanos())
-                .number(setting.heartbeatNanos())
-                .number(setting.settings().size());
-        for (Map.Entry<String, String> each : setting.settings().entrySet()) {
-            wire.text(each.getKey()).text(each.getValue());
-        }
-        wire.value(Value.nodes(setting.neighbours()));
     }
 
     @Override
@@ -275,8 +244,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                 if (rehearsed) {
                     expectCall(host.now());
                 } else {
-                    Op.EVENT.write(wire);
-                    wire.number(number).number(host.now());
+                    Op.EVENT.write(wire).number(number).number(host.now());
                     write(event);
                     wire.flush();
                 }
@@ -285,7 +253,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         }
 
         /** The rehearsed run must have had the same event, or the process has tampered with it. */
-        private void expectCall(long now) throws IOException {
+        private void expectCall(long now) {
             Op op = ended ? Op.END : Op.read(wire);
             if (op == Op.THREW) {
                 throw thrown();
@@ -293,11 +261,11 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                 ended = true;
                 throw new StudentException("its run ended before");
             } else if (op != Op.CALL || wire.integer() != number || wire.number() != now) {
-                throw new IOException("its run was another one");
+                throw Wire.broken("its run was another one");
             }
         }
 
-        private void write(Event<Sent> event) throws IOException {
+        private void write(Event<Sent> event) {
             if (event instanceof Event.Started<Sent> started) {
                 Map<String, List<Value>> stores = started.restored().stores();
                 wire.text("started").number(stores.size());
@@ -330,8 +298,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         public Value save() {
             return exchange(() -> {
                 if (!rehearsed) {
-                    Op.SAVE.write(wire);
-                    wire.number(number).flush();
+                    Op.SAVE.write(wire).number(number).flush();
                 }
                 return finish(null);
             });
@@ -341,8 +308,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         public void restore(Value state) {
             exchange(() -> {
                 if (!rehearsed) {
-                    Op.RESTORE.write(wire);
-                    wire.number(number).value(state).flush();
+                    Op.RESTORE.write(wire).number(number).value(state).flush();
                 }
                 return finish(null);
             });

@@ -181,56 +181,9 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         return tests.stream().mapToInt(Test::points).sum();
     }
 
-    /** Writes what is needed to simulate one run of a test that students have. */
-    void writeVisible(Test test, long seed, Wire wire) throws IOException {
-        wire.text(kernel)
-                .flag(successorOnly)
-                .constant(follows)
-                .text(test.scenario(seed).name())
-                .text(test.scenario(seed).text())
-                .flag(test.randomIds())
-                .number(test.settings().size());
-        for (ScenarioSetting setting : test.settings()) {
-            wire.text(setting.key()).text(setting.value());
-        }
-        wire.number(test.sales().size());
-        for (String sale : test.sales()) {
-            wire.text(sale);
-        }
-    }
-
-    static Lab readVisible(Wire wire) throws IOException {
-        String kernel = wire.text();
-        boolean successorOnly = wire.flag();
-        FollowCheck.Rule follows = wire.constant(FollowCheck.Rule.class);
-        ScenarioSource scenario = new ScenarioSource(wire.text(), wire.text());
-        boolean randomIds = wire.flag();
-        List<ScenarioSetting> settings = new ArrayList<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            settings.add(new ScenarioSetting(wire.text(), wire.text()));
-        }
-        List<String> sales = new ArrayList<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            sales.add(wire.text());
-        }
-        Text none = new Text("", "");
-        Test test = new Test(
-                1,
-                none,
-                none,
-                0,
-                List.of(scenario),
-                settings,
-                1,
-                randomIds,
-                false,
-                Leader.NOT_ASKED,
-                -1,
-                sales,
-                null,
-                false,
-                List.of());
-        return new Lab("", none, kernel, successorOnly, follows, List.of(test));
+    /** Returns this lab without its other tests, which may be hidden. */
+    Lab only(Test test) {
+        return new Lab(name, title, kernel, successorOnly, follows, List.of(test));
     }
 
     /**

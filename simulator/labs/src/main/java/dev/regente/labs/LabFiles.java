@@ -1,5 +1,7 @@
 package dev.regente.labs;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -79,5 +83,25 @@ record LabFiles(String name, Path directory) {
             read(language + python).ifPresent(text -> starters.add(PythonSource.of(python, text)));
         }
         return starters;
+    }
+
+    /** Copies the tests, their scenarios, the starters, and those of the further files that exist. */
+    void copy(String kernel, Path to, String... further) throws IOException {
+        Set<String> names = new TreeSet<>(List.of(further));
+        names.add("lab.yaml");
+        for (JsonNode test : new YAMLMapper().readTree(text("lab.yaml")).path("tests")) {
+            names.addAll(Lab.scenarioFiles(test));
+        }
+        for (String language : List.of("en/", "pt/")) {
+            names.add(language + kernel + ".java");
+            names.add(language + PythonSource.fileOf(kernel));
+        }
+        for (String each : names) {
+            Optional<String> text = read(each); // a class may be in English only
+            if (text.isPresent()) {
+                Files.createDirectories(to.resolve(each).toAbsolutePath().getParent());
+                Files.writeString(to.resolve(each), text.get());
+            }
+        }
     }
 }

@@ -4,7 +4,6 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.sim.algorithm.paper.Sale;
-import java.io.IOException;
 import java.util.Objects;
 
 /** Writes and reads the notices that a lab judges. Others are not sent. */
@@ -12,7 +11,7 @@ final class Notices {
     private Notices() {}
 
     /** Writes a notice. Its parts are checked first, so that no message ends in its middle. */
-    static void write(Notice notice, Wire wire) throws IOException {
+    static void write(Notice notice, Wire wire) {
         if (notice instanceof ElectionNotice.Elected elected) {
             begin(wire, "elected").number(elected.token());
         } else if (notice instanceof ElectionNotice.Revoked revoked) {
@@ -41,12 +40,11 @@ final class Notices {
         return PlainText.brief(String.valueOf(text));
     }
 
-    private static Wire begin(Wire wire, String kind) throws IOException {
-        Op.PUBLISH.write(wire);
-        return wire.text(kind);
+    private static Wire begin(Wire wire, String kind) {
+        return Op.PUBLISH.write(wire).text(kind);
     }
 
-    static Notice read(Wire wire) throws IOException {
+    static Notice read(Wire wire) {
         String kind = wire.text();
         return switch (kind) {
             case "elected" -> new ElectionNotice.Elected(wire.number());
@@ -60,7 +58,7 @@ final class Notices {
             case "suspected" -> new ElectionNotice.Suspected(NodeId.of(wire.integer()), wire.text());
             case "trusted" -> new ElectionNotice.Trusted(NodeId.of(wire.integer()));
             case "recorded" -> new Sale.Recorded(wire.text());
-            default -> throw new IOException("unknown: " + kind);
+            default -> throw Wire.broken("unknown: " + kind);
         };
     }
 }

@@ -1,7 +1,5 @@
 package dev.regente.labs;
 
-import java.io.IOException;
-
 /** The first word of each message between the grader and the JVM of a submission. */
 enum Op {
     // from the grader
@@ -27,19 +25,19 @@ enum Op {
     THREW,
     END;
 
-    void write(Wire wire) throws IOException {
-        wire.constant(this);
+    Wire write(Wire wire) {
+        return wire.constant(this);
     }
 
-    static Op read(Wire wire) throws IOException {
+    static Op read(Wire wire) {
         return wire.constant(Op.class);
     }
 
     /** Reads the next message, which must be this one. */
-    void expect(Wire wire) throws IOException {
+    void expect(Wire wire) {
         Op found = read(wire);
         if (found != this) {
-            throw new IOException(found + " in place of " + this);
+            throw Wire.broken(found + " in place of " + this);
         }
     }
 }

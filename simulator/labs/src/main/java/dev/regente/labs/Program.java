@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * @param classes the byte code of this class and of those that it uses, by name
  * @param warnings what the student should know, though it costs no points: where the class prints
  */
-record Program(String className, Map<String, byte[]> classes, List<String> warnings) implements AutoCloseable {
+record Program(String className, Map<String, byte[]> classes, List<String> warnings) {
     /** Printing changes no run: what a student prints is shown with the run. */
     private static final Pattern PRINTS =
             Pattern.compile(".*: uses (System\\.(out|err)|PrintStream\\.(print(ln|f)?|format|append|flush|write));.*");
@@ -74,19 +74,6 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
                     : null;
             return code == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(code);
         }
-    }
-
-    /**
-     * Compiles the sources, and checks the byte code.
-     *
-     * @param kernel the simple name of the required class
-     */
-    static Program of(List<String> sources, String kernel, Words words) throws IOException, Unusable {
-        List<JavaSource> files = new ArrayList<>();
-        for (String source : sources) {
-            files.add(JavaSource.of("file " + (files.size() + 1), source));
-        }
-        return compile(Selection.of(files, kernel, List.of(), words), kernel, words);
     }
 
     /**
@@ -166,7 +153,7 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
         }
     }
 
-    void write(Wire wire) throws IOException {
+    void write(Wire wire) {
         wire.text(className).number(classes.size());
         for (Map.Entry<String, byte[]> each : classes.entrySet()) {
             wire.text(each.getKey()).bytes(each.getValue());
@@ -177,7 +164,7 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
         }
     }
 
-    static Program read(Wire wire) throws IOException {
+    static Program read(Wire wire) {
         String className = wire.text();
         Map<String, byte[]> classes = new TreeMap<>();
         for (int left = wire.integer(); left > 0; left--) {
@@ -189,8 +176,4 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
         }
         return new Program(className, classes, warnings);
     }
-
-    /** Nothing to release: the classes are in memory. */
-    @Override
-    public void close() {}
 }

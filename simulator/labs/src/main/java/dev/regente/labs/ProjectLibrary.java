@@ -3,9 +3,8 @@ package dev.regente.labs;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.files.Resources;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,11 +62,11 @@ final class ProjectLibrary {
                 """.formatted(name, version));
         Path jar = directory.resolve(file + ".jar");
         if (Files.isDirectory(classes)) {
-            zip(jar, filesIn(classes)); // Regente runs from its build directories
+            Files.write(jar, jar(filesIn(classes))); // Regente runs from its build directories
         } else {
             Files.copy(classes, jar);
         }
-        zip(directory.resolve(file + "-sources.jar"), sources(name));
+        Files.write(directory.resolve(file + "-sources.jar"), jar(sources(name)));
     }
 
     private static Map<String, byte[]> sources(String name) {
@@ -78,7 +77,7 @@ final class ProjectLibrary {
         return sources;
     }
 
-    private static Map<String, byte[]> filesIn(Path directory) throws IOException {
+    static Map<String, byte[]> filesIn(Path directory) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
@@ -88,13 +87,14 @@ final class ProjectLibrary {
         return files;
     }
 
-    private static void zip(Path target, Map<String, byte[]> files) throws IOException {
-        try (OutputStream out = Files.newOutputStream(target);
-                ZipOutputStream zip = new ZipOutputStream(out, StandardCharsets.UTF_8)) {
+    static byte[] jar(Map<String, byte[]> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {
                 zip.putNextEntry(new ZipEntry(file.getKey()));
                 zip.write(file.getValue());
             }
         }
+        return bytes.toByteArray();
     }
 }

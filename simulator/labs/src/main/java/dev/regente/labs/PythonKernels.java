@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -56,15 +57,9 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
                 .map(python.prefix()::resolve)
                 .filter(Files::exists)
                 .forEach(visible::add);
-        Launch launch = python.launch(student.files(), student.kernel(), true, command -> {
-            ProcessBuilder builder = new ProcessBuilder(sandbox.command(command, visible))
-                    .directory(sandbox.workingDirectory().toFile())
-                    .redirectError(ProcessBuilder.Redirect.DISCARD);
-            builder.environment().keySet().removeIf(name -> !name.equalsIgnoreCase("SystemRoot"));
-            builder.environment().put("LC_ALL", "C.UTF-8");
-            return builder;
-        });
-        return new PythonKernels(launch, true);
+        Function<List<String>, ProcessBuilder> builder = command ->
+                sandbox.builder(sandbox.command(command, visible)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        return new PythonKernels(python.launch(student.files(), student.kernel(), true, builder), true);
     }
 
     /**

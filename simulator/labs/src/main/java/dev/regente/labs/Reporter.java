@@ -6,59 +6,21 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.sim.algorithm.paper.CountedMessage;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Objects;
 
 /**
  * Reports a kernel's effects to the grader. In a rehearsed run a simulator in this JVM carries them out as well, and
  * answers at once; else the grader answers.
+ *
+ * @param messages gets the messages, which the grader knows by their index; unused in a rehearsed run
+ * @param rehearsal null if the grader runs the simulation
  */
-final class Reporter implements Host<Object> {
-    private final Wire wire;
-    private final SentMessages messages;
-    private final Host<Object> rehearsal;
-    private final long now;
-
-    /**
-     * Creates the host for one event.
-     *
-     * @param messages gets the messages, which the grader knows by their index; unused in a rehearsed run
-     * @param rehearsal null if the grader runs the simulation
-     */
-    Reporter(Wire wire, SentMessages messages, Host<Object> rehearsal, long now) {
-        this.wire = wire;
-        this.messages = messages;
-        this.rehearsal = rehearsal;
-        this.now = now;
-    }
-
-    /** Writes to the connection. Its end is the end of this JVM. */
-    private interface Message {
-        void write() throws IOException;
-    }
-
-    private static void report(Message message) {
-        try {
-            message.write();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
+record Reporter(Wire wire, SentMessages messages, Host<Object> rehearsal, long now) implements Host<Object> {
 
     private long answer() {
-        try {
-            wire.flush();
-            Op.ANSWER.expect(wire);
-            return wire.number();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    @Override
-    public long now() {
-        return now;
+        wire.flush();
+        Op.ANSWER.expect(wire);
+        return wire.number();
     }
 
     /** Rejects missing values before a message is begun, which would otherwise end in its middle. */
@@ -80,10 +42,8 @@ final class Reporter implements Host<Object> {
         int ids = counted == null ? 0 : counted.ids();
         require(type, purpose);
         int number = rehearsal == null ? messages.add(message) : 0;
-        report(() -> {
-            Op.SEND.write(wire);
-            wire.number(to.number()).number(number).text(type).constant(purpose).number(ids);
-        });
+        Op.SEND.write(wire).number(to.number()).number(number);
+        wire.text(type).constant(purpose).number(ids);
     }
 
     @Override
@@ -92,10 +52,7 @@ final class Reporter implements Host<Object> {
         if (rehearsal != null) {
             rehearsal.startTimer(timer, atLeastNanos, atMostNanos);
         }
-        report(() -> {
-            Op.START_TIMER.write(wire);
-            wire.text(timer).number(atLeastNanos).number(atMostNanos);
-        });
+        Op.START_TIMER.write(wire).text(timer).number(atLeastNanos).number(atMostNanos);
     }
 
     @Override
@@ -104,20 +61,14 @@ final class Reporter implements Host<Object> {
         if (rehearsal != null) {
             rehearsal.stopTimer(timer);
         }
-        report(() -> {
-            Op.STOP_TIMER.write(wire);
-            wire.text(timer);
-        });
+        Op.STOP_TIMER.write(wire).text(timer);
     }
 
     @Override
     public long persist(String store, Value record) {
         require(store, record);
         long ticket = rehearsal == null ? 0 : rehearsal.persist(store, record);
-        report(() -> {
-            Op.PERSIST.write(wire);
-            wire.text(store).value(record);
-        });
+        Op.PERSIST.write(wire).text(store).value(record);
         return rehearsal == null ? answer() : ticket;
     }
 
@@ -125,10 +76,7 @@ final class Reporter implements Host<Object> {
     public int choose(String label, int n) {
         require(label);
         int chosen = rehearsal == null ? 0 : rehearsal.choose(label, n);
-        report(() -> {
-            Op.CHOOSE.write(wire);
-            wire.text(label).number(n);
-        });
+        Op.CHOOSE.write(wire).text(label).number(n);
         return rehearsal == null ? Math.toIntExact(answer()) : chosen;
     }
 
@@ -138,7 +86,7 @@ final class Reporter implements Host<Object> {
         if (rehearsal != null) {
             rehearsal.publish(notice);
         }
-        report(() -> Notices.write(notice, wire));
+        Notices.write(notice, wire);
     }
 
     @Override
@@ -147,9 +95,6 @@ final class Reporter implements Host<Object> {
         if (rehearsal != null) {
             rehearsal.explain(explanation);
         }
-        report(() -> {
-            Op.EXPLAIN.write(wire);
-            wire.text(explanation.key());
-        });
+        Op.EXPLAIN.write(wire).text(explanation.key());
     }
 }

@@ -65,7 +65,7 @@ final class SalesSearch {
                     new Nodes(), bounds.with(Bound.TIMERS, timers < 0 ? timers : timers + 1), Network.FIFO, 1);
             Limits limits = new Limits(Integer.MAX_VALUE, search.states(), Long.MAX_VALUE, Long.MAX_VALUE, 1);
             SearchResult<SystemState> result =
-                    new BreadthFirst<>(new AfterElection(), limits, false, progress -> {}).run();
+                    new BreadthFirst<>(model, limits, false, progress -> {}).run(List.of(afterElection()));
             if (!result.findings().isEmpty()) {
                 found = result.findings().get(0);
                 return "after " + found.steps().size() + " steps of the search: "
@@ -180,62 +180,24 @@ final class SalesSearch {
         }
     }
 
-    /** The model from the state in which a timer of the first node has fired, and all that followed has happened. */
-    private final class AfterElection implements Model<SystemState> {
-        @Override
-        public List<SystemState> initial() {
-            SystemState state = model.initial().get(0);
-            List<Step.Kind> kinds = List.of(Step.Kind.TIMER);
-            for (int steps = 0; steps < MAX_ELECTION_STEPS; steps++) {
-                List<Step.Kind> wanted = kinds;
-                Action next = model.actions(state).stream()
-                        .filter(action -> wanted.contains((Step.Kind) action.kind()))
-                        .findFirst()
-                        .orElse(null);
-                Outcome<SystemState> outcome =
-                        next == null ? null : model.take(state, next).get(0);
-                if (outcome == null || outcome.violation() != null) {
-                    break;
-                }
-                state = outcome.state();
-                kinds = List.of(Step.Kind.DELIVER, Step.Kind.DURABLE);
+    /** Returns the state in which a timer of the first node has fired, and all that followed has happened. */
+    private SystemState afterElection() {
+        SystemState state = model.initial().get(0);
+        List<Step.Kind> kinds = List.of(Step.Kind.TIMER);
+        for (int steps = 0; steps < MAX_ELECTION_STEPS; steps++) {
+            List<Step.Kind> wanted = kinds;
+            Action next = model.actions(state).stream()
+                    .filter(action -> wanted.contains((Step.Kind) action.kind()))
+                    .findFirst()
+                    .orElse(null);
+            Model.Outcome<SystemState> outcome =
+                    next == null ? null : model.take(state, next).get(0);
+            if (outcome == null || outcome.violation() != null) {
+                break;
             }
-            return List.of(state);
+            state = outcome.state();
+            kinds = List.of(Step.Kind.DELIVER, Step.Kind.DURABLE);
         }
-
-        @Override
-        public List<Action> actions(SystemState state) {
-            return model.actions(state);
-        }
-
-        @Override
-        public List<Outcome<SystemState>> take(SystemState state, Action action) {
-            return model.take(state, action);
-        }
-
-        @Override
-        public long hash(SystemState state) {
-            return model.hash(state);
-        }
-
-        @Override
-        public List<BrokenProperty> check(SystemState state) {
-            return model.check(state);
-        }
-
-        @Override
-        public String describe(SystemState state, Action action) {
-            return model.describe(state, action);
-        }
-
-        @Override
-        public List<String> show(SystemState state) {
-            return model.show(state);
-        }
-
-        @Override
-        public int stateBytes() {
-            return model.stateBytes();
-        }
+        return state;
     }
 }

@@ -88,9 +88,14 @@ final class Sandbox implements AutoCloseable {
                 .toList();
     }
 
-    /** An empty directory, in which programs start that have no other. */
-    Path workingDirectory() {
-        return directory.resolve("empty");
+    /** Prepares a process for a result of {@link #command}, in an empty directory and without the user's environment. */
+    ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.resolve("empty").toFile());
+        // removes all variables but SystemRoot, which Windows needs to start any program
+        builder.environment().keySet().removeIf(name -> !name.equalsIgnoreCase("SystemRoot"));
+        builder.environment().put("LC_ALL", "C.UTF-8"); // else Java opens no file with an accent in its path
+        return builder;
     }
 
     private static List<String> prefix(Path directory) throws IOException {

@@ -6,12 +6,10 @@ import java.util.List;
 final class StudentException extends RuntimeException {
     private static final List<String> OURS = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
 
-    private final String text;
-
     /** Creates the exception. The stack trace has the given line, or none. */
     StudentException(String text, StackTraceElement... line) {
         super(text);
-        this.text = text;
+
         setStackTrace(line);
     }
 
@@ -37,6 +35,6 @@ final class StudentException extends RuntimeException {
     @Override
     @SuppressWarnings("OverrideThrowableToString") // the simulator reports an exception by this text
     public String toString() {
-        return text;
+        return getMessage();
     }
 }

@@ -12,15 +12,11 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A student's kernel. Reports what it throws with the line of the student's class, and what it prints. */
-final class StudentKernel implements Kernel<Object> {
-    private final Kernel<Object> kernel;
-    private final Identities identities;
-
-    private StudentKernel(Identities identities, Kernel<Object> kernel) {
-        this.identities = identities;
-        this.kernel = kernel;
-    }
+/** A student's kernel. Reports what it throws with the line of the student's class, and what it prints.
+ *
+ * @param kernel the object of the student's class
+ */
+record StudentKernel(Identities identities, Kernel<Object> kernel) implements Kernel<Object> {
 
     /** Creates a kernel with the constructor of the student's class. */
     @SuppressWarnings("unchecked") // a kernel gets only messages that kernels of its class sent
@@ -73,10 +69,5 @@ final class StudentKernel implements Kernel<Object> {
             kernel.restore(Identities.of(state));
             return null;
         });
-    }
-
-    /** The object of the student's class. */
-    Kernel<?> unwrapped() {
-        return kernel;
     }
 }

@@ -28,12 +28,8 @@ final class SubmissionTimes {
      * Chooses the times.
      *
      * @param sheet null if there is none
+     * @param exported the times in the platform's export, by id
      */
-    static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet) throws IOException {
-        return of(submissions, sheet, Map.of());
-    }
-
-    /** Chooses the times, of which the platform's export has these, by id. */
     static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet, Map<String, Instant> exported)
             throws IOException {
         Map<String, Instant> dates = new HashMap<>(sheet == null ? Map.of() : sheet.dates());

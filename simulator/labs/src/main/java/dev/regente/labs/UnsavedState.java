@@ -69,7 +69,7 @@ final class UnsavedState implements KernelFactory {
 
     private void check(StudentKernel student, Setting setting) {
         try {
-            fields.addAll(UnsavedFields.of(student.unwrapped(), ((StudentKernel) kernels.kernel(setting)).unwrapped()));
+            fields.addAll(UnsavedFields.of(student.kernel(), ((StudentKernel) kernels.kernel(setting)).kernel()));
         } catch (RuntimeException | StackOverflowError | AssertionError e) {
             fields.add("(" + e.getClass().getSimpleName() + ")");
         }

@@ -17,7 +17,7 @@ class ChangedLabTest {
 
     private static int points(Lab lab, String source) throws Exception {
         Judge judge = new Judge(
-                lab, Program.of(List.of(source), "Ring", new Words(false)).inThisJvm());
+                lab, Course.compile(List.of(source), "Ring", new Words(false)).inThisJvm());
         return lab.tests().stream()
                 .mapToInt(test -> judge.judge(test, 1).points())
                 .sum();

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The labs of the course with their reference solutions, and variants of them. */
@@ -44,5 +45,14 @@ final class Course {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Compiles the texts of some files as {@code lab test} does. */
+    static Program compile(List<String> sources, String kernel, Words words) throws IOException, Program.Unusable {
+        List<JavaSource> files = new ArrayList<>();
+        for (String source : sources) {
+            files.add(JavaSource.of("file " + (files.size() + 1), source));
+        }
+        return Program.compile(Selection.of(files, kernel, List.of(), words), kernel, words);
     }
 }

@@ -78,13 +78,12 @@ class CourseTest {
     /** Returns the tests that fail with one of the seeds. */
     private static List<Judge.Verdict> lost(String name, String source) throws Exception {
         Lab lab = Course.lab(name);
-        try (Program program = Program.of(List.of(source), lab.kernel(), WORDS)) {
-            Judge judge = new Judge(lab, program.inThisJvm());
-            return seeds().stream()
-                    .flatMap(seed -> lab.tests().stream().map(test -> judge.judge(test, seed)))
-                    .filter(verdict -> !verdict.passed())
-                    .toList();
-        }
+        Program program = Course.compile(List.of(source), lab.kernel(), WORDS);
+        Judge judge = new Judge(lab, program.inThisJvm());
+        return seeds().stream()
+                .flatMap(seed -> lab.tests().stream().map(test -> judge.judge(test, seed)))
+                .filter(verdict -> !verdict.passed())
+                .toList();
     }
 
     @ParameterizedTest
@@ -92,14 +91,13 @@ class CourseTest {
     void referenceSolutionGetsFullPointsInFewEvents(String name) throws Exception {
         Lab lab = Course.lab(name);
         AtomicLong events = new AtomicLong();
-        try (Program program = Program.of(List.of(Course.solution(name)), lab.kernel(), WORDS)) {
-            KernelFactory kernels = program.inThisJvm();
-            Judge judge = new Judge(lab, setting -> counted(kernels.kernel(setting), events));
-            assertThat(lab.tests())
-                    .allSatisfy(test -> assertThat(judge.judge(test, 1).reason())
-                            .as(test.name().en())
-                            .isNull());
-        }
+        Program program = Course.compile(List.of(Course.solution(name)), lab.kernel(), WORDS);
+        KernelFactory kernels = program.inThisJvm();
+        Judge judge = new Judge(lab, setting -> counted(kernels.kernel(setting), events));
+        assertThat(lab.tests())
+                .allSatisfy(test -> assertThat(judge.judge(test, 1).reason())
+                        .as(test.name().en())
+                        .isNull());
         assertThat(events.get()).isLessThan(MOST_EVENTS);
         assertThat(lab.points()).isEqualTo(100);
     }
@@ -136,16 +134,15 @@ class CourseTest {
     void brokenRuleFailsListedTests(Variant variant) throws Exception {
         assertThat(variant.fails()).isNotEmpty();
         Lab lab = Course.lab(variant.lab());
-        try (Program program = Program.of(List.of(variant.source()), lab.kernel(), WORDS)) {
-            Judge judge = new Judge(lab, program.inThisJvm());
-            for (int number : variant.fails()) {
-                for (long seed : seeds()) {
-                    Judge.Verdict verdict = judge.judge(lab.tests().get(number - 1), seed);
-                    assertThat(verdict.passed())
-                            .as("test " + number + ", seed " + seed)
-                            .isFalse();
-                    ReasonsTest.assertPortuguese(Reasons.inPortuguese(verdict.reason()));
-                }
+        Program program = Course.compile(List.of(variant.source()), lab.kernel(), WORDS);
+        Judge judge = new Judge(lab, program.inThisJvm());
+        for (int number : variant.fails()) {
+            for (long seed : seeds()) {
+                Judge.Verdict verdict = judge.judge(lab.tests().get(number - 1), seed);
+                assertThat(verdict.passed())
+                        .as("test " + number + ", seed " + seed)
+                        .isFalse();
+                ReasonsTest.assertPortuguese(Reasons.inPortuguese(verdict.reason()));
             }
         }
     }

@@ -90,7 +90,7 @@ class GradeSheetTest {
                 "class Ring { void run() { undefined(); } }",
                 Course.solution("ring").replace("own = place", "own = System.identityHashCode(this) + place"))) {
             for (Words words : List.of(new Words(true), new Words(false))) {
-                assertThatThrownBy(() -> Program.of(List.of(source), "Ring", words))
+                assertThatThrownBy(() -> Course.compile(List.of(source), "Ring", words))
                         .isInstanceOf(Program.Unusable.class)
                         .satisfies(old -> assertThat(new OwnRemarks(Course.lab("ring"))
                                         .removeFrom(teachers + old.getMessage() + "\nAté logo"))

@@ -137,7 +137,7 @@ class HandedInFilesTest {
             strings = {"dev.regente", "dev.regente.labs", "java.util", "javax.tools", "jdk.x", "sun.misc", "com.sun.x"})
     void packagesOfProjectAndJdkAreRefused(String name) {
         List<String> sources = List.of("package " + name + ";\npublic class Ring {}");
-        assertThatThrownBy(() -> Program.of(sources, "Ring", WORDS))
+        assertThatThrownBy(() -> Course.compile(sources, "Ring", WORDS))
                 .isInstanceOf(Program.Unusable.class)
                 .hasMessageContaining("the package " + name + " is reserved");
     }
@@ -201,7 +201,7 @@ class HandedInFilesTest {
             dates = GradeSheet.read(file, null, null, WORDS);
         }
         List<Submission> all = Submission.in(folder, directory);
-        SubmissionTimes times = SubmissionTimes.of(all, dates);
+        SubmissionTimes times = SubmissionTimes.of(all, dates, Map.of());
         if (warning == null) {
             assertThat(times.warning(WORDS)).isNull();
         } else {

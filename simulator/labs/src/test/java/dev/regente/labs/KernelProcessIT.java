@@ -92,7 +92,7 @@ class KernelProcessIT {
                 .limit(2)
                 .forEach(each -> sources.add(each.source()));
         for (String source : sources) {
-            Program program = Program.of(List.of(source), Course.lab(name).kernel(), WORDS);
+            Program program = Course.compile(List.of(source), Course.lab(name).kernel(), WORDS);
             List<String> here = judge(lab(name, 2, false), program.inThisJvm());
             try (KernelProcess process = process(program)) { // one for both, as in a grading
                 assertThat(judge(lab(name, 2, false), process)).isEqualTo(here);
@@ -106,7 +106,7 @@ class KernelProcessIT {
         String source = Course.solution("bully")
                 .replace("timer.equals(ANSWER)", "timer == ANSWER")
                 .replace("peer.equals(leader())", "peer == leader()");
-        assertThat(judgeApart(lab("bully", 2, true), Program.of(List.of(source), "Bully", WORDS)))
+        assertThat(judgeApart(lab("bully", 2, true), Course.compile(List.of(source), "Bully", WORDS)))
                 .allMatch(verdict -> verdict.endsWith(" null"));
     }
 
@@ -124,7 +124,7 @@ class KernelProcessIT {
     void errorInOneTestSpoilsNoOther(String code) throws Exception {
         String alone = "if (next.equals(place.self())) {";
         String source = Course.solution("ring").replace(alone, alone + " if (own > 0) { " + code + " }");
-        Program program = Program.of(List.of(source), "Ring", WORDS);
+        Program program = Course.compile(List.of(source), "Ring", WORDS);
         try (KernelProcess process = process(program)) {
             for (boolean hidden : new boolean[] {false, true}) {
                 assertThat(judge(lab("ring", 1, hidden), process))
@@ -141,7 +141,7 @@ class KernelProcessIT {
     void endlessLoopFailsItsTestAndNamesLine() throws Exception {
         String alone = "if (next.equals(place.self())) {";
         String source = Course.solution("ring").replace(alone, alone + " while (own > 0) {}");
-        assertThat(judgeApart(lab("ring", 1, false), Program.of(List.of(source), "Ring", WORDS)))
+        assertThat(judgeApart(lab("ring", 1, false), Course.compile(List.of(source), "Ring", WORDS)))
                 .filteredOn(verdict -> !verdict.endsWith(" null"))
                 .singleElement()
                 .asString()

@@ -106,7 +106,8 @@ class PythonLabsIT {
             assertThat(failed(lab, kernels))
                     .isNotEmpty()
                     .isEqualTo(failed(
-                            lab, Program.of(List.of(java), lab.kernel(), WORDS).inThisJvm()));
+                            lab,
+                            Course.compile(List.of(java), lab.kernel(), WORDS).inThisJvm()));
         }
     }
 

@@ -74,7 +74,8 @@ class ReasonsTest {
             })
     void forbiddenCodeIsReportedInPortuguese(String code) throws Exception {
         String source = Course.solution("ring").replace("private boolean sent;", "private boolean sent; " + code);
-        try (Program program = Program.of(List.of(source), "Ring", PORTUGUESE)) {
+        try {
+            Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
             assertThat(program).as("a program with " + code).isNull();
         } catch (Program.Unusable e) {
             assertThat(e).hasMessageStartingWith("Usa o que um kernel");
@@ -93,13 +94,11 @@ class ReasonsTest {
             })
     void exceptionOfKernelIsReportedInPortuguese(String code) throws Exception {
         String source = Course.solution("ring").replace("sent = true;", "sent = true; if (own > 0) { " + code + " }");
-        try (Program program = Program.of(List.of(source), "Ring", PORTUGUESE)) {
-            Lab lab = Course.lab("ring");
-            String reason = new Judge(lab, program.inThisJvm())
-                    .judge(lab.tests().get(0), 1)
-                    .reason();
-            assertPortuguese(PORTUGUESE.reason(reason).replace("For input string", ""));
-        }
+        Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
+        Lab lab = Course.lab("ring");
+        String reason =
+                new Judge(lab, program.inThisJvm()).judge(lab.tests().get(0), 1).reason();
+        assertPortuguese(PORTUGUESE.reason(reason).replace("For input string", ""));
     }
 
     @ParameterizedTest

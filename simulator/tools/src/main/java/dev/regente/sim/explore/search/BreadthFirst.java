@@ -48,9 +48,14 @@ public final class BreadthFirst<S> {
 
     /** Runs the search; may be called once. */
     public SearchResult<S> run() {
+        return run(model.initial());
+    }
+
+    /** Runs the search from these states in place of the initial ones. */
+    public SearchResult<S> run(List<S> starts) {
         String stopped;
         try (Workers workers = new Workers(limits.threads())) {
-            for (S state : model.initial()) {
+            for (S state : starts) {
                 generated++;
                 visit(new Successor<>(
                         model.hash(state),
@@ -63,7 +68,7 @@ public final class BreadthFirst<S> {
         }
         long left = stopped.isEmpty() ? 0 : level.size() - visited + next.size();
         List<Finding<S>> findings = new ArrayList<>();
-        found.values().forEach(each -> findings.add(path(each)));
+        found.values().forEach(each -> findings.add(path(starts, each)));
         return new SearchResult<>(generated, seen.size(), depth, stopped, left, monitor.nanos(), findings);
     }
 
@@ -137,7 +142,7 @@ public final class BreadthFirst<S> {
     }
 
     /** Reconstructs the path to a violation: back to the initial state by hashes, then forward by actions. */
-    private Finding<S> path(Found<S> one) {
+    private Finding<S> path(List<S> starts, Found<S> one) {
         if (one.last().action() == null) {
             return new Finding<>(one.violation(), one.last().outcome().state(), List.of());
         }
@@ -145,7 +150,7 @@ public final class BreadthFirst<S> {
         while (seen.parent(hashes.get(0)) != hashes.get(0)) {
             hashes.add(0, seen.parent(hashes.get(0)));
         }
-        S start = model.initial().stream()
+        S start = starts.stream()
                 .filter(state -> model.hash(state) == hashes.get(0))
                 .findFirst()
                 .orElseThrow();
