@@ -36,6 +36,11 @@
       <artifactId>election-lib</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>dev.regente</groupId>
+      <artifactId>simulator</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

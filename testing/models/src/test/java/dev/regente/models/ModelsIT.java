@@ -25,6 +25,6 @@ class ModelsIT {
     @MethodSource("checks")
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void resultIsTheDocumentedOne(Check check, @TempDir Path directory) throws Exception {
-        assertThat(Tlc.run(check, directory)).as("%s", check).isEqualTo(check.result());
+        assertThat(ModelCheck.run(check, directory)).as("%s", check).isEqualTo(check.result());
     }
 }

@@ -20,6 +20,11 @@ public final class Tlc {
 
     private static final Pattern STATES = Pattern.compile("\"states (\\d+) at (\\d+)\"");
 
+    /** Levels of the JIT compiler: the optimizing one pays off only in a long search. */
+    private static final int QUICK_COMPILER = 1;
+
+    private static final int ALL_COMPILERS = 4;
+
     private final Path jar;
 
     private Tlc(Path jar) {
@@ -54,14 +59,24 @@ public final class Tlc {
 
     /** Checks a module in a directory, and returns what TLC printed; that also stays in {@code tlc.log} there. */
     String run(Path directory, String module, Consumer<Supplier<String>> waiting) throws IOException {
+        return run(directory, module, QUICK_COMPILER, waiting);
+    }
+
+    /** Searches all states of a model, which may take an hour, and returns what TLC printed. */
+    public String search(Path directory, String module) throws IOException {
+        return run(directory, module, ALL_COMPILERS, progress -> {});
+    }
+
+    private String run(Path directory, String module, int compilers, Consumer<Supplier<String>> waiting)
+            throws IOException {
         Path log = directory.resolve("tlc.log");
-        // one worker, because each has TLCSet registers of its own
+        // one worker: each has TLCSet registers of its own, and only one finds a shortest counterexample
         Process tlc = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx2g",
                         "-Xss16m",
                         "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
+                        "-XX:TieredStopAtLevel=" + compilers,
                         "-Djava.io.tmpdir=.",
                         "-cp",
                         jar.toString(),
