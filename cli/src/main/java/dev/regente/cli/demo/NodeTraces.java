@@ -1,6 +1,5 @@
 package dev.regente.cli.demo;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.view.TraceFile;
@@ -131,7 +130,7 @@ final class NodeTraces {
             } else if (wallMillis < fromMillis) {
                 remember(line);
             } else if (wallMillis <= toMillis && ++events <= MAX_EVENTS) {
-                ObjectNode event = object(line);
+                ObjectNode event = TraceFile.parse(line);
                 if (event != null && event.has("kind")) {
                     add(event);
                 }
@@ -150,7 +149,7 @@ final class NodeTraces {
 
         private void add(ObjectNode event) {
             if (current == null) {
-                current = new TraceFile(object(head), new ArrayList<>(), new ArrayList<>());
+                current = new TraceFile(TraceFile.parse(head), new ArrayList<>(), new ArrayList<>());
                 processes.add(current);
                 addEarlierState(event);
             }
@@ -160,7 +159,7 @@ final class NodeTraces {
         private void addEarlierState(ObjectNode first) {
             ObjectNode state = JSON.createObjectNode();
             for (String line : linesSinceState) {
-                ObjectNode event = object(line);
+                ObjectNode event = TraceFile.parse(line);
                 if (event != null) {
                     apply(state, event);
                 }
@@ -170,7 +169,7 @@ final class NodeTraces {
             if (!state.isEmpty()) {
                 first.set("state", state);
             }
-            ObjectNode before = object(role);
+            ObjectNode before = TraceFile.parse(role);
             if (before != null && !first.has("role")) {
                 List.of("role", "term", "leader").stream()
                         .filter(before::has)
@@ -190,15 +189,6 @@ final class NodeTraces {
                     state.set(field.getKey(), field.getValue());
                 }
             });
-        }
-
-        /** Parses a line; null if a kill has cut it off. */
-        private static ObjectNode object(String line) {
-            try {
-                return JSON.readTree(line) instanceof ObjectNode object ? object : null;
-            } catch (JsonProcessingException e) {
-                return null;
-            }
         }
     }
 }

@@ -43,7 +43,6 @@ final class DiffCommand extends SimSubcommand {
         Optional<RunDiff.Divergence> divergence = diff.first();
         if (divergence.isEmpty()) {
             out.println("the same events, with the same causes");
-            out.flush();
             return HELD;
         }
         RunDiff.Divergence at = divergence.get();

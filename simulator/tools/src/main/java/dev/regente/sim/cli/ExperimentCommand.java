@@ -40,7 +40,6 @@ final class ExperimentCommand extends SimSubcommand {
         PrintWriter text = out();
         if (name == null) {
             Experiment.all().forEach(each -> text.printf("%-16s %s%n", each.name(), each.summary()));
-            text.flush();
             return HELD;
         }
         if (runs != null && runs < 1) {

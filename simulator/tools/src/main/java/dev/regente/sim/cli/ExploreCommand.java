@@ -1,7 +1,8 @@
 package dev.regente.sim.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.regente.sim.explore.Bound;
 import dev.regente.sim.explore.Bounds;
 import dev.regente.sim.explore.ExploreFile;
@@ -18,14 +19,11 @@ import dev.regente.sim.explore.system.ExploreTarget;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -43,7 +41,6 @@ import picocli.CommandLine.Parameters;
 final class ExploreCommand extends SimSubcommand {
     private static final long SHRINK_NANOS = 10_000_000_000L;
     private static final long DEFAULT_ACTIONS = 20_000_000;
-    private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
     @Parameters(
             index = "0",
@@ -207,7 +204,7 @@ final class ExploreCommand extends SimSubcommand {
             show(target, found, out);
         }
         if (json != null) {
-            write(report(target, result, order, found));
+            writeJson(json, report(target, result, order, found));
         }
         return !found.isEmpty() ? VIOLATED : requireComplete && !result.complete() ? WRONG : HELD;
     }
@@ -292,9 +289,9 @@ final class ExploreCommand extends SimSubcommand {
         out.println("look at it: " + (html == null ? trace : html));
     }
 
-    private static Map<String, Object> report(
+    private static ObjectNode report(
             ExploreTarget target, SearchResult<?> result, Strategy order, List<ExploreFile> found) {
-        Map<String, Object> report = new LinkedHashMap<>();
+        ObjectNode report = JsonNodeFactory.instance.objectNode();
         report.put("name", target.name());
         report.put("bounds", target.bounds().text());
         report.put("strategy", order.word());
@@ -303,27 +300,17 @@ final class ExploreCommand extends SimSubcommand {
         report.put("depth", result.depth());
         report.put("complete", result.complete());
         report.put("stopped", result.stopped());
-        report.put("unchecked", target.coverage().unchecked());
-        report.put("unused", target.coverage().unused());
+        report.putPOJO("unchecked", target.coverage().unchecked());
+        report.putPOJO("unused", target.coverage().unused());
         report.put("seconds", result.nanos() / 1e9);
-        List<Map<String, Object>> violations = new ArrayList<>();
+        ArrayNode violations = report.putArray("violations");
         for (ExploreFile file : found) {
-            Map<String, Object> violation = new LinkedHashMap<>();
-            violation.put("property", file.property());
-            violation.put("detail", file.violation().substring(file.property().length() + 2));
-            violation.put("steps", file.steps());
-            violations.add(violation);
+            violations
+                    .addObject()
+                    .put("property", file.property())
+                    .put("detail", file.violation().substring(file.property().length() + 2))
+                    .putPOJO("steps", file.steps());
         }
-        report.put("violations", violations);
         return report;
-    }
-
-    private void write(Map<String, Object> report) throws IOException {
-        String text = JSON.writeValueAsString(report);
-        if (json.equals("-")) {
-            out().println(text);
-        } else {
-            Files.writeString(Path.of(json), text + "\n");
-        }
     }
 }

@@ -8,7 +8,6 @@ import dev.regente.sim.view.Export;
 import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,9 +74,7 @@ final class ExportCommand extends SimSubcommand {
         long toNanos = to == null ? Long.MAX_VALUE : Units.nanos(to);
         String text = new Export(format, Units.nanos(from), toNanos, new TreeSet<>(nodes), heartbeats).of(trace());
         if (out == null) {
-            PrintWriter printed = out();
-            printed.print(text);
-            printed.flush();
+            out().print(text);
         } else {
             Files.writeString(out, text);
         }

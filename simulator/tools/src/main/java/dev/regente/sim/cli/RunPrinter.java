@@ -1,8 +1,5 @@
 package dev.regente.sim.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.regente.sim.core.Traffic;
 import dev.regente.sim.property.Expectations;
 import dev.regente.sim.run.ScenarioRun;
@@ -11,7 +8,6 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SimilarWord;
 import dev.regente.sim.scenario.Units;
-import dev.regente.sim.stats.RunReport;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -20,7 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Prints the result of a run, for people and for programs. */
+/** Prints the result of a run, for people. */
 final class RunPrinter {
     private RunPrinter() {}
 
@@ -121,15 +117,5 @@ final class RunPrinter {
                             lines.add("nothing to see for " + each + ": only workload: { app: register } writes"));
         }
         return lines;
-    }
-
-    static String json(ScenarioRun.Outcome outcome) {
-        try {
-            return new ObjectMapper()
-                    .enable(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(RunReport.of(outcome));
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write this report as JSON", e);
-        }
     }
 }

@@ -7,6 +7,7 @@ import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.stats.RunReport;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -66,12 +67,7 @@ final class RunScenarioCommand extends SimSubcommand {
             return run.run(choices, all);
         });
         if (json != null) {
-            String report = RunPrinter.json(outcome);
-            if (json.equals("-")) {
-                out.println(report);
-            } else {
-                Files.writeString(Path.of(json), report + "\n");
-            }
+            writeJson(json, RunReport.of(outcome));
         }
         if (!"-".equals(json)) {
             RunPrinter.head(outcome, out);

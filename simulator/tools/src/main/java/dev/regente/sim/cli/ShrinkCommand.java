@@ -74,8 +74,6 @@ final class ShrinkCommand extends SimSubcommand {
                     })
                     .shrink();
             RunFiles.save(result.shrunk(), target);
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         } finally {
             Runtime.getRuntime().removeShutdownHook(stopped);
         }

@@ -1,5 +1,6 @@
 package dev.regente.sim.cli;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.core.Latency;
 import dev.regente.sim.determinism.OwnKernel;
@@ -172,6 +173,16 @@ abstract class SimSubcommand implements Callable<Integer> {
         return Arrays.stream(classes.split(File.pathSeparator))
                 .map(each -> each.isEmpty() ? each : new File(each).getAbsolutePath())
                 .collect(Collectors.joining(File.pathSeparator));
+    }
+
+    /** Writes a report as JSON to a file, or to standard output for {@code -}. */
+    final void writeJson(String target, Object report) throws IOException {
+        String text = new ObjectMapper().writerWithDefaultPrettyPrinter().writeValueAsString(report);
+        if (target.equals("-")) {
+            out().println(text);
+        } else {
+            Files.writeString(Path.of(target), text + "\n");
+        }
     }
 
     interface SaveAction {

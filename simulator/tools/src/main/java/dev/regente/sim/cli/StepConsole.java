@@ -16,20 +16,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /** Steps through a run by commands from standard input, one on each line. */
-final class StepConsole {
+record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
     private static final String HELP =
             "enter = next event, n = next election, v = next violation or finding, s NODE = state of a node and what its last"
                     + " event changed, c = choices made at this event, q = quit";
-
-    private final Stepper run;
-    private final BufferedReader in;
-    private final PrintWriter out;
-
-    StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
-        this.run = run;
-        this.in = in;
-        this.out = out;
-    }
 
     /** Handles commands until the end of the input, or q. */
     void handleAll() throws IOException {

@@ -8,7 +8,6 @@ import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,8 +59,6 @@ final class ViewOptions {
             ScenarioRun.Outcome outcome = run.apply(watchers);
             files.end(outcome);
             return outcome;
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
         }
     }
 }

@@ -50,9 +50,7 @@ final class WhyCommand extends SimSubcommand {
         FailureCurve.Result curve;
         try (ProgressLine line = new ProgressLine(err())) {
             curve = new FailureCurve(SystemUnderTest.named(recorded.scenario().system()), recorded, points, runs)
-                    .property(broken)
-                    .watch(done -> line.show(() -> done + " points, " + done * runs + " runs"))
-                    .draw();
+                    .draw(broken, done -> line.show(() -> done + " points, " + done * runs + " runs"));
         }
         PrintWriter out = out();
         out.println("share of " + runs + " runs in which " + curve.property()

@@ -18,15 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Checks that a scenario is deterministic. */
-public final class DeterminismChecks {
+public record DeterminismChecks(Scenario scenario) {
     private static final int MAX_VIOLATIONS = 1_000;
-
-    private final Scenario scenario;
-
-    /** Creates the checks for a scenario and its seed. */
-    public DeterminismChecks(Scenario scenario) {
-        this.scenario = scenario;
-    }
 
     /**
      * The result of a check.

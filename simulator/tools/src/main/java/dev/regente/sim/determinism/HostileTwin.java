@@ -24,15 +24,8 @@ import java.util.Optional;
  * differs in everything that must have no effect: identity hashes, the salt of {@code Set.of}, locale, time zone, heap,
  * number of cores, garbage collector and optionally the Java version.
  */
-public final class HostileTwin {
+public record HostileTwin(Path javaHome) {
     private static final String ENDED = "(ended)";
-
-    private final Path javaHome;
-
-    /** Uses the Java in this directory for the other run. */
-    public HostileTwin(Path javaHome) {
-        this.javaHome = javaHome;
-    }
 
     /**
      * The first event that differs.

@@ -7,18 +7,10 @@ import dev.regente.sim.core.Latency;
 import java.util.List;
 
 /** Compares theory and simulation of three versions of Bully: the textbooks', the published one and a modified one. */
-final class BullyTheory {
+record BullyTheory(Comparison table, long seed) {
     private static final String BULLY = "bully";
     private static final String PUBLISHED = "bully-1982";
     private static final String MODIFIED = "bully-grant";
-
-    private final Comparison table;
-    private final long seed;
-
-    BullyTheory(Comparison table, long seed) {
-        this.table = table;
-        this.seed = seed;
-    }
 
     /** @param largest the maximum number of nodes */
     void compare(int largest) {
@@ -30,13 +22,8 @@ final class BullyTheory {
         }
         for (int n = 32; n <= largest; n *= 2) {
             PaperWorld crashed = PaperWorld.of(BULLY, n).down(List.of(n));
-            double sent = crashed.starters(List.of(1)).run(seed).total();
-            table.of(BULLY, n).exact("n crashed, 1 starts: sent", Theory.bullySent(n, 1), sent);
-            table.of(BULLY, n)
-                    .exact(
-                            "n crashed, all start: sent",
-                            Theory.bullySent(n, 1),
-                            crashed.run(seed).total());
+            table.of(BULLY, n).exact("n crashed, 1 starts: sent", Theory.bullySent(n, 1), sent(crashed, 1));
+            table.of(BULLY, n).exact("n crashed, all start: sent", Theory.bullySent(n, 1), sent(crashed));
         }
         for (int n : new int[] {5, 8, 12}) {
             for (int i = 1; i < n; i++) {
@@ -46,32 +33,22 @@ final class BullyTheory {
         table.section("Bully as published, and modified");
         for (int n : new int[] {3, 5, 8, 16, 32, 64}) {
             PaperWorld crashed = PaperWorld.of(PUBLISHED, n).down(List.of(n));
-            double one = crashed.starters(List.of(n - 1)).run(seed).total();
-            table.of(PUBLISHED, n).exact("n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), one);
-            table.of(PUBLISHED, n)
-                    .exact(
-                            "n crashed, all elect: 1 + 8(n-2)",
-                            1 + 8 * (n - 2),
-                            crashed.run(seed).total());
+            table.of(PUBLISHED, n).exact("n crashed, n-1 elects: 1 + 6(n-2)", 1 + 6 * (n - 2), sent(crashed, n - 1));
+            table.of(PUBLISHED, n).exact("n crashed, all elect: 1 + 8(n-2)", 1 + 8 * (n - 2), sent(crashed));
         }
         for (int n : new int[] {3, 5, 8, 16, 32}) {
             PaperWorld up = PaperWorld.of(MODIFIED, n);
             for (int i = 1; i < n; i++) {
-                double sent = up.down(List.of(n)).starters(List.of(i)).run(seed).total();
+                double sent = sent(up.down(List.of(n)), i);
                 table.of(MODIFIED, n).exact("n crashed, " + i + " starts: sent", Theory.bullyGrant(n, i), sent);
             }
-            double sent = up.starters(List.of(1)).run(seed).total();
-            table.of(MODIFIED, n).exact("nobody down, 1 starts: 3n-2", 3 * n - 2, sent);
+            table.of(MODIFIED, n).exact("nobody down, 1 starts: 3n-2", 3 * n - 2, sent(up, 1));
         }
     }
 
     private void oneStarts(int n, int i) {
         PaperWorld up = PaperWorld.of(BULLY, n).starters(List.of(i));
-        table.of(BULLY, n)
-                .exact(
-                        "nobody down, " + i + " starts: sent",
-                        Theory.bullyAllUp(n, i),
-                        up.run(seed).total());
+        table.of(BULLY, n).exact("nobody down, " + i + " starts: sent", Theory.bullyAllUp(n, i), sent(up));
         if (i < n) {
             Measured run = up.down(List.of(n)).run(seed);
             String what = "n crashed, " + i + " starts: ";
@@ -88,10 +65,15 @@ final class BullyTheory {
                 .starters(range(lowest, Math.min(n, lowest + 2)))
                 .times(new Latency.Uniform(0, 5 * MILLI), 10 * MILLI);
         String what = "random delays, " + lowest + " is the lowest of several starters: sent";
-        table.of(BULLY, n)
-                .exact(
-                        what,
-                        Theory.bullySent(n, lowest),
-                        world.run(seed + lowest).total());
+        double sent = world.run(seed + lowest).total();
+        table.of(BULLY, n).exact(what, Theory.bullySent(n, lowest), sent);
+    }
+
+    private double sent(PaperWorld world) {
+        return world.run(seed).total();
+    }
+
+    private double sent(PaperWorld world, int starter) {
+        return sent(world.starters(List.of(starter)));
     }
 }

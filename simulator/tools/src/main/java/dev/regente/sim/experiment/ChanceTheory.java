@@ -21,21 +21,11 @@ import java.util.Map;
 import java.util.function.Function;
 
 /** Compares theory and simulation of randomized elections: nodes without ids, and split votes. */
-final class ChanceTheory {
+record ChanceTheory(Comparison table, long seed, int runs) {
     private static final String ITAI_RODEH = "itai-rodeh-synchronous";
     private static final String VOLUNTEERS = "volunteers";
     private static final String RAFT = "raft-like";
     private static final String VIEW_CHANGE = "view-change";
-
-    private final Comparison table;
-    private final long seed;
-    private final int runs;
-
-    ChanceTheory(Comparison table, long seed, int runs) {
-        this.table = table;
-        this.seed = seed;
-        this.runs = runs;
-    }
 
     void compare() {
         table.section("Nodes without ids");

@@ -29,21 +29,11 @@ import java.util.function.Function;
 import org.apache.commons.statistics.distribution.NormalDistribution;
 
 /** Compares theory and simulation of failure detectors: frequency and duration of mistakes, and detection time. */
-final class DetectorTheory {
+record DetectorTheory(Comparison table, long seed, int runs) {
     private static final long ETA = 1_000 * MILLI;
     private static final double LOSS = 0.01;
     private static final double DELAY = 0.02;
     private static final int BATCHES = 50;
-
-    private final Comparison table;
-    private final long seed;
-    private final int runs;
-
-    DetectorTheory(Comparison table, long seed, int runs) {
-        this.table = table;
-        this.seed = seed;
-        this.runs = runs;
-    }
 
     void compare() {
         table.section("Failure detector NFD-S: eta 1, loss 1 %, delays exponential of mean 0.02");

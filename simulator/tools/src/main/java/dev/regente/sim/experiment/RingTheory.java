@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** Compares theory and simulation of ring elections: all rings of a few nodes, and random rings of many. */
-final class RingTheory {
+record RingTheory(Comparison table, long seed, int runs) {
     private static final String RANDOM = "Rings: random orders, all start";
     private static final String CHANG_ROBERTS = "chang-roberts";
     private static final String HIRSCHBERG_SINCLAIR = "hirschberg-sinclair";
@@ -36,16 +36,6 @@ final class RingTheory {
         {1024, 6.3153, 0.00465, 9955.0208, 5.22},
         {4096, 7.64875, 0.00756, 47004.672, 34.6}
     };
-
-    private final Comparison table;
-    private final long seed;
-    private final int runs;
-
-    RingTheory(Comparison table, long seed, int runs) {
-        this.table = table;
-        this.seed = seed;
-        this.runs = runs;
-    }
 
     /**
      * Adds all rows.

@@ -1,18 +1,15 @@
 package dev.regente.sim.stats;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table that can be written as CSV, JSON Lines, Markdown or LaTeX. Values are texts, integers, fractions or null. */
 public final class ResultTable {
-    private static final ObjectMapper JSON = new ObjectMapper();
     private static final Pattern FORMULA = Pattern.compile("\\s*+[=+\\-@]|[\\t\\r]");
     private static final Pattern NUMBER = Pattern.compile("[-+]([0-9.]++([eE][-+]?[0-9]++)?%?|Infinity)?");
 
@@ -88,15 +85,11 @@ public final class ResultTable {
     public String jsonLines() {
         StringBuilder out = new StringBuilder();
         for (List<Object> row : rows) {
-            Map<String, Object> object = new LinkedHashMap<>();
+            ObjectNode object = JsonNodeFactory.instance.objectNode();
             for (int i = 0; i < columns.size(); i++) {
-                object.put(columns.get(i), row.get(i));
+                object.putPOJO(columns.get(i), row.get(i));
             }
-            try {
-                out.append(JSON.writeValueAsString(object)).append('\n');
-            } catch (JsonProcessingException e) {
-                throw new IllegalStateException("cannot write this row as JSON", e);
-            }
+            out.append(object).append('\n');
         }
         return out.toString();
     }

@@ -3,7 +3,6 @@ package dev.regente.sim.sweep;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,10 +43,7 @@ final class EarlierRuns {
         }
         try (RandomAccessFile in = new RandomAccessFile(other.toFile(), "r")) {
             for (ShardFile.Row row : earlier) {
-                byte[] bytes = new byte[row.length()];
-                in.seek(row.offset());
-                in.readFully(bytes);
-                String json = new String(bytes, StandardCharsets.UTF_8);
+                String json = row.json(in);
                 int run = plan.run(
                         row.run() / seeds, JSON.readTree(json).get("seed").asLong());
                 int place = run < 0 ? -1 : shard.place(run);

@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -162,10 +161,7 @@ public final class Merge {
                 if (open[file] == null) {
                     open[file] = new RandomAccessFile(files.get(file).toFile(), "r");
                 }
-                byte[] row = new byte[place.row().length()];
-                open[file].seek(place.row().offset());
-                open[file].readFully(row);
-                rows.row(new String(row, StandardCharsets.UTF_8));
+                rows.row(place.row().json(open[file]));
             }
         } finally {
             for (RandomAccessFile file : open) {

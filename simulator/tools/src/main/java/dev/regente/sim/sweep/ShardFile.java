@@ -9,6 +9,7 @@ import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -90,7 +91,15 @@ final class ShardFile implements AutoCloseable {
     }
 
     /** The position of a run's row, and whether all properties held. */
-    record Row(int run, boolean held, long offset, int length) {}
+    record Row(int run, boolean held, long offset, int length) {
+        /** Reads the JSON of the row from its file. */
+        String json(RandomAccessFile file) throws IOException {
+            byte[] bytes = new byte[length];
+            file.seek(offset);
+            file.readFully(bytes);
+            return new String(bytes, StandardCharsets.UTF_8);
+        }
+    }
 
     /**
      * The complete lines of a file.

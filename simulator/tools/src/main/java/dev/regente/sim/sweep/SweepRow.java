@@ -1,12 +1,12 @@
 package dev.regente.sim.sweep;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.stats.RunReport;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +21,7 @@ final class SweepRow {
 
     private SweepRow() {}
 
-    static String json(int run, Map<String, String> point, ScenarioRun.Outcome outcome) {
+    static String json(int run, Map<String, String> point, ScenarioRun.Outcome outcome) throws IOException {
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("i", run);
         row.put("point", point);
@@ -37,11 +37,7 @@ final class SweepRow {
                 outcome.expectations().stream().filter(each -> !each.held()).count());
         row.put("firstViolation", first(outcome.violations()));
         row.put("firstFinding", first(outcome.findings()));
-        try {
-            return JSON.writeValueAsString(row);
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write this row as JSON", e);
-        }
+        return JSON.writeValueAsString(row);
     }
 
     private static String first(List<Violation> violations) {

@@ -19,8 +19,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A model, and the TLA+ module that maps the events of kernels to its steps. */
-public final class Mapping {
+/**
+ * A model, and the TLA+ module that maps the events of kernels to its steps.
+ *
+ * @param description what the runs are checked against, for a report
+ * @param files the text of each module, by the name of its file
+ */
+public record Mapping(
+        String module,
+        String description,
+        Map<String, String> files,
+        String configuration,
+        Supplier<Recording> recordings) {
     /** Keeps the sum of two times within the 32 bits of TLC. */
     private static final long MAX_LEASE_TICKS = 1_000_000_000;
 
@@ -32,25 +42,6 @@ public final class Mapping {
     private static final Pattern TOKEN = Pattern.compile("\\(\\*|\\*\\)|\\\\\\*|\"[^\"*\\n]*\"|(?s:.)");
     private static final Pattern IMPORTS =
             Pattern.compile("(?<!==\\s{0,40}|LOCAL\\s{1,9})\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+){0,99})");
-
-    private final String module;
-    private final String description;
-    private final Map<String, String> files;
-    private final String configuration;
-    private final Supplier<Recording> recordings;
-
-    private Mapping(
-            String module,
-            String description,
-            Map<String, String> files,
-            String configuration,
-            Supplier<Recording> recordings) {
-        this.module = module;
-        this.description = description;
-        this.files = files;
-        this.configuration = configuration;
-        this.recordings = recordings;
-    }
 
     /** Reads a user's mapping, its {@code .cfg} file, and the modules beside it. */
     public static Mapping read(Path file) throws IOException {
@@ -174,27 +165,5 @@ public final class Mapping {
     /** Returns a file of {@code docs/spec}. */
     static String resource(String name) {
         return new String(Resources.bytes(Mapping.class, name), StandardCharsets.ISO_8859_1);
-    }
-
-    /** What the runs are checked against, for a report. */
-    public String description() {
-        return description;
-    }
-
-    String module() {
-        return module;
-    }
-
-    /** The text of each module, by the name of its file. */
-    Map<String, String> files() {
-        return files;
-    }
-
-    String configuration() {
-        return configuration;
-    }
-
-    Recording newRecording() {
-        return recordings.get();
     }
 }

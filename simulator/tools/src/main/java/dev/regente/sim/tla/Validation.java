@@ -67,7 +67,7 @@ public final class Validation {
      * @param simulation runs it with this checker
      */
     public void add(String name, Function<Checker, ScenarioRun.Outcome> simulation) {
-        Recording recording = mapping.newRecording();
+        Recording recording = mapping.recordings().get();
         ScenarioRun.Outcome outcome = simulation.apply(recording);
         String violation = outcome.held() ? null : outcome.firstFailure();
         Run run = new Run(name, recording.events(), recording.outside().orElse(null), violation);

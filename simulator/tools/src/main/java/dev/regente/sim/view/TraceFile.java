@@ -55,18 +55,19 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
 
     /** Creates a trace from its lines. */
     static TraceFile of(JsonLine head, List<JsonLine> events, List<JsonLine> rest) {
-        return new TraceFile(object(head), objects(events), objects(rest));
+        return new TraceFile(parse(head.toString()), objects(events), objects(rest));
     }
 
     private static List<ObjectNode> objects(List<JsonLine> lines) {
-        return lines.stream().map(TraceFile::object).toList();
+        return lines.stream().map(line -> parse(line.toString())).toList();
     }
 
-    private static ObjectNode object(JsonLine line) {
+    /** Parses one line of a trace; null if it is no JSON object, as when a kill has cut it off. */
+    public static ObjectNode parse(String line) {
         try {
-            return (ObjectNode) JSON.readTree(line.toString());
+            return JSON.readTree(line) instanceof ObjectNode object ? object : null;
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException(e);
+            return null;
         }
     }
 
@@ -147,7 +148,7 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 if (line.length() > MAX_LINE_LENGTH) {
                     throw new IllegalArgumentException(name + ", line " + number + " is longer than a line of a trace");
                 }
-                ObjectNode object = object(line);
+                ObjectNode object = parse(line);
                 if (object != null) {
                     return object;
                 }
@@ -157,14 +158,6 @@ public record TraceFile(ObjectNode head, List<ObjectNode> events, List<ObjectNod
                 }
             }
             return null;
-        }
-
-        private static ObjectNode object(String line) {
-            try {
-                return JSON.readTree(line) instanceof ObjectNode object ? object : null;
-            } catch (JsonProcessingException e) {
-                return null;
-            }
         }
     }
 }

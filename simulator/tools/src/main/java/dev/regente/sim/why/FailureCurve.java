@@ -16,48 +16,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
  * The probability of failure during a run. From several points of a recorded run, the rest is repeated with other
  * seeds, and the share of runs that violate the same property is counted. The event at which the share rises most is
  * critical. All points use the same seeds.
+ *
+ * @param points number of points, spread over the events
+ * @param runs number of runs from each point
  */
-public final class FailureCurve {
-    private final SystemUnderTest system;
-    private final RunFile file;
-    private final int points;
-    private final int runs;
-    private String property;
-    private Consumer<Integer> listener = tried -> {};
-
-    /**
-     * Creates the curve of a run.
-     *
-     * @param points number of points, spread over the events
-     * @param runs number of runs from each point
-     */
-    public FailureCurve(SystemUnderTest system, RunFile file, int points, int runs) {
+public record FailureCurve(SystemUnderTest system, RunFile file, int points, int runs) {
+    /** Rejects too few points or runs. */
+    public FailureCurve {
         if (points < 2 || runs < 2) {
             throw new IllegalArgumentException("a curve needs at least two points and two runs from each");
         }
-        this.system = system;
-        this.file = file;
-        this.points = points;
-        this.runs = runs;
-    }
-
-    /** Sets the property to count, violated or found; null for the default, which is the shrinker's. */
-    public FailureCurve property(String name) {
-        property = name;
-        return this;
-    }
-
-    /** Sets a listener that receives the number of points after each one. */
-    public FailureCurve watch(Consumer<Integer> progress) {
-        listener = progress;
-        return this;
     }
 
     /**
@@ -88,22 +64,20 @@ public final class FailureCurve {
 
         /** Draws the share and its 95 % interval. */
         public String svg(String title) {
-            int size = points.size();
-            double[] x = new double[size];
-            double[] y = new double[size];
-            double[] low = new double[size];
-            double[] high = new double[size];
-            for (int i = 0; i < size; i++) {
-                x[i] = points.get(i).event();
-                y[i] = points.get(i).share();
-                low[i] = points.get(i).failed().interval().low();
-                high[i] = points.get(i).failed().interval().high();
-            }
+            double[] x = column(Point::event);
             return new Chart(title, "event from which the rest is drawn anew", "share that fails: " + property)
-                    .line("share", x, y)
-                    .line("95 % from", x, low)
-                    .line("95 % to", x, high)
+                    .line("share", x, column(Point::share))
+                    .line(
+                            "95 % from",
+                            x, column(point -> point.failed().interval().low()))
+                    .line(
+                            "95 % to",
+                            x, column(point -> point.failed().interval().high()))
                     .svg();
+        }
+
+        private double[] column(ToDoubleFunction<Point> value) {
+            return points.stream().mapToDouble(value).toArray();
         }
     }
 
@@ -129,9 +103,11 @@ public final class FailureCurve {
     /**
      * Computes the curve.
      *
+     * @param property the one to count, violated or found; null for the default, which is the shrinker's
+     * @param listener receives the number of points after each one
      * @throws IllegalArgumentException if the run does not violate the property
      */
-    public Result draw() {
+    public Result draw(String property, IntConsumer listener) {
         file.requireNoMoves("the curve");
         Choices choices = Choices.replay(file.choices());
         EventRecorder events = new EventRecorder(choices);

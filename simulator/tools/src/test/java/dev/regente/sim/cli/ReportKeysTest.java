@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.stats.RunReport;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.util.List;
@@ -23,7 +24,7 @@ class ReportKeysTest {
                         ScenarioYaml.read("x", "name: keys\nseed: 7\nuntil: 12s\ncluster: " + cluster + "\n" + more))
                 .run();
         try {
-            return new ObjectMapper().readTree(RunPrinter.json(outcome));
+            return new ObjectMapper().readTree(new ObjectMapper().writeValueAsString(RunReport.of(outcome)));
         } catch (IOException e) {
             throw new java.io.UncheckedIOException(e);
         }

@@ -40,32 +40,24 @@ final class KernelRunner {
     /** Returns the steps that an action may cause: one for each combination of choices of the kernel. */
     List<Step> steps(NodeState before, KernelAction action) {
         NodeId node = cluster.nodes().get(action.node());
-        switch (action.kind()) {
-            case CRASH -> {
-                return List.of(stepWithoutEvent(
-                        node, action, before, before.crashed((int) action.number(), cluster::keepsOnlyLast)));
-            }
-            case WIPE -> {
-                return List.of(stepWithoutEvent(node, action, before, before.wiped()));
-            }
-            case RETURN -> {
-                return List.of(stepWithoutEvent(node, action, before, before.returned((int) action.number())));
-            }
-            case DROP -> {
-                return List.of(stepWithoutEvent(node, action, before, before));
-            }
-            case TICK -> {
-                return List.of(stepWithoutEvent(node, action, before, before.later(action.number())));
-            }
-            default -> {
-                List<Step> steps = new ArrayList<>();
-                host.firstCombination();
-                do {
-                    steps.add(handle(node, before, action));
-                } while (host.nextCombination());
-                return steps;
-            }
+        NodeState withoutEvent =
+                switch (action.kind()) {
+                    case CRASH -> before.crashed((int) action.number(), cluster::keepsOnlyLast);
+                    case WIPE -> before.wiped();
+                    case RETURN -> before.returned((int) action.number());
+                    case DROP -> before;
+                    case TICK -> before.later(action.number());
+                    default -> null;
+                };
+        if (withoutEvent != null) {
+            return List.of(stepWithoutEvent(node, action, before, withoutEvent));
         }
+        List<Step> steps = new ArrayList<>();
+        host.firstCombination();
+        do {
+            steps.add(handle(node, before, action));
+        } while (host.nextCombination());
+        return steps;
     }
 
     private static Step stepWithoutEvent(NodeId node, KernelAction action, NodeState before, NodeState after) {
