@@ -49,7 +49,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import javax.sql.DataSource;
-import org.slf4j.Logger;
 
 /** Examples of the manual, for the compiler to check; see {@link PageExamplesTest}. Nothing calls them. */
 @SuppressWarnings({"UnusedVariable", "UnusedMethod", "DoNotCallSuggester", "try"})
@@ -181,19 +180,10 @@ abstract class ManualExamples {
         guard.run(token, () -> Files.writeString(export, text));
     }
 
-    void tables(
-            ElectionBuilder builder, DataSource database, Connection connection, long token, String order, Logger log)
-            throws Exception {
+    void tables(DataSource database, Connection connection, long token, String order) throws Exception {
         JdbcGuard guard = JdbcGuard.of("orders");
         guard.prepare(database);
-        builder.onElected(lead -> {
-            try {
-                guard.seal(database, lead.token());
-            } catch (SQLException e) {
-                log.warn("cannot seal", e);
-            }
-        });
-
+        guard.seal(database, token, Duration.ofSeconds(5));
         guard.inTransaction(database, token, own -> insert(own, order));
 
         connection.setAutoCommit(false);

@@ -8,9 +8,10 @@ import dev.regente.election.EligibilityCheck;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Safety;
 import dev.regente.election.Security;
+import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.observe.QueuedLog;
 import java.nio.file.Path;
-import javax.sql.DataSource;
+import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -18,10 +19,12 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -30,8 +33,11 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(ElectionAutoConfiguration.Configured.class)
 @ConditionalOnMissingBean(LeaderElection.class)
 @EnableConfigurationProperties(ElectionProperties.class)
+@Import(ApplicationDatabase.class)
 public class ElectionAutoConfiguration {
     private static final QueuedLog LOG = QueuedLog.of(ElectionAutoConfiguration.class);
+    private static final List<String> STORE_PROPERTIES =
+            List.of("regente.open-port", "regente.reachable-at", "regente.schema", "regente.create-tables");
 
     /** Matches if the properties ask for an election. */
     static final class Configured extends SpringBootCondition {
@@ -56,11 +62,11 @@ public class ElectionAutoConfiguration {
             ObjectProvider<ElectionCustomizer> customizers,
             ObjectProvider<LeaderOnlyJobs> jobs,
             ObjectProvider<LeaderOnlyComponents> componentBeans,
-            ObjectProvider<DataSource> databases) {
+            ApplicationDatabase database) {
         LeaderOnlyJobs work = jobs.getIfAvailable();
         LeaderOnlyComponents components = componentBeans.getIfAvailable();
         boolean stepsDown = properties.safety() != Safety.CLASSIC;
-        ElectionBuilder builder = builderWith(properties, environment, databases)
+        ElectionBuilder builder = builderWith(properties, environment)
                 .onElected(lead -> {
                     if (components != null) {
                         components.wake();
@@ -90,6 +96,12 @@ public class ElectionAutoConfiguration {
                 return own.verdict() == Eligibility.Verdict.ELIGIBLE ? eligibility.check() : own;
             });
         }
+        LeaseStore store = null;
+        if (properties.database()) {
+            database.require("regente.database=true");
+            store = new DatabaseSettings(environment, database).register(properties);
+            builder.register(store);
+        }
         metrics.forEach(builder::metrics);
         customizers.orderedStream().forEach(customizer -> customizer.customize(builder));
         Election election = builder.build();
@@ -98,6 +110,14 @@ public class ElectionAutoConfiguration {
             LOG.warn("regente.peers is set without regente.data, so this node forgets its votes when it stops: fencing"
                     + " tokens can repeat, and at level leased one of several voters waits for one lease after each start."
                     + " Set regente.data to a directory that outlives the process");
+        }
+        List<String> lost =
+                STORE_PROPERTIES.stream().filter(environment::containsProperty).toList();
+        if (store != null && !store.equals(election.config().leaseStore()) && !lost.isEmpty()) {
+            LOG.warn(
+                    "an ElectionCustomizer replaces the lease store, so the election ignores {}. Set the same on that store, or"
+                            + " remove the customizer: the starter gives the election connections of its own",
+                    lost);
         }
         return election;
     }
@@ -111,11 +131,11 @@ public class ElectionAutoConfiguration {
     @Bean
     GroupNodeFactory regenteGroupNodes(
             LeaderElection election,
-            ObjectProvider<DataSource> databases,
+            ApplicationDatabase database,
             ElectionProperties properties,
             Environment environment,
             ApplicationEligibility eligibility) {
-        return new GroupNodeFactory(election, databases, properties, environment, eligibility);
+        return new GroupNodeFactory(election, database, properties, environment, eligibility);
     }
 
     @Bean
@@ -128,8 +148,7 @@ public class ElectionAutoConfiguration {
         return new ElectionLifecycle(election, events);
     }
 
-    private static ElectionBuilder builderWith(
-            ElectionProperties properties, Environment environment, ObjectProvider<DataSource> databases) {
+    private static ElectionBuilder builderWith(ElectionProperties properties, Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
         ElectionBuilder builder = Election.builder(settings.cluster())
                 .safety(properties.safety())
@@ -154,10 +173,7 @@ public class ElectionAutoConfiguration {
             }
             builder.node(Integer.parseInt(settings.node())).peers(peers);
         }
-        if (properties.database()) {
-            builder.register(
-                    new DatabaseSettings(environment).register(ApplicationDatabase.require(databases), properties));
-        }
+        settings.read("regente.max-clock-drift-ppm", Bindable.of(Long.class)).ifPresent(builder::maxClockDriftPpm);
         if (!settings.usesLeaseStore() || settings.isGiven("regente.lease")) {
             builder.lease(properties.lease());
         }

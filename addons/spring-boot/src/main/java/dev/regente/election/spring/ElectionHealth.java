@@ -57,6 +57,11 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         return new ElectionHealth(trouble.or(components::whyNotRunning), all);
     }
 
+    /** Returns this answer, or one that is down because fenced transactions wait for a lock. */
+    ElectionHealth andFencesPass(@Nullable FenceWaits waits) {
+        return waits == null ? this : new ElectionHealth(trouble.or(waits::whyBlocked), details);
+    }
+
     private static ElectionHealth of(LeaderElection election, Optional<String> trouble) {
         return new ElectionHealth(trouble, Map.of("leader", election == null ? "none" : leader(election)));
     }

@@ -10,9 +10,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
-import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 
 /**
@@ -25,7 +23,7 @@ final class GroupNodeFactory {
     private static final Duration LEAST_LEASE_BESIDE_MAJORITY = Duration.ofSeconds(3);
 
     private final LeaderElection election;
-    private final ObjectProvider<DataSource> databases;
+    private final ApplicationDatabase database;
     private final ElectionProperties properties;
     private final Environment environment;
     private final ApplicationEligibility eligibility;
@@ -55,12 +53,12 @@ final class GroupNodeFactory {
 
     GroupNodeFactory(
             LeaderElection election,
-            ObjectProvider<DataSource> databases,
+            ApplicationDatabase database,
             ElectionProperties properties,
             Environment environment,
             ApplicationEligibility eligibility) {
         this.election = election;
-        this.databases = databases;
+        this.database = database;
         this.properties = properties;
         this.environment = environment;
         this.eligibility = eligibility;
@@ -77,13 +75,12 @@ final class GroupNodeFactory {
         LeaseStore store = config.leaseStore();
         Duration lease = config.lease();
         if (store == null) {
-            DataSource database = ApplicationDatabase.find(databases, "job groups need", "mark one as @Primary");
-            if (database == null) {
+            if (database.find("job groups need", "mark one as @Primary") == null) {
                 LOG.warn(
                         "all job groups run on the leader: for leaders of their own, give the application a DataSource");
                 return null;
             }
-            store = new DatabaseSettings(environment).register(database, properties);
+            store = new DatabaseSettings(environment, database).register(properties);
             lease = Collections.max(List.of(lease, LEAST_LEASE_BESIDE_MAJORITY));
             if (cluster.equals(ElectionProperties.CLUSTER)) {
                 // peers need no name to be told from another application, but rows in a database do

@@ -27,8 +27,11 @@ public class HealthForBoot3 {
     }
 
     @Bean
-    HealthIndicator electionJobsHealthIndicator(LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components) {
-        return () -> health(ElectionHealth.jobs(jobs).andComponentsRun(components.getIfAvailable()));
+    HealthIndicator electionJobsHealthIndicator(
+            LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components, ObjectProvider<FenceWaits> waits) {
+        return () -> health(ElectionHealth.jobs(jobs)
+                .andComponentsRun(components.getIfAvailable())
+                .andFencesPass(waits.getIfAvailable()));
     }
 
     private static Health health(ElectionHealth state) {

@@ -16,12 +16,14 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 /** Creates the beans that intercept and schedule {@link LeaderOnly} methods. */
 @AutoConfiguration(after = ElectionAutoConfiguration.class)
+@Import(ApplicationDatabase.class)
 public class LeaderOnlyConfiguration {
 
     @Bean
@@ -29,7 +31,7 @@ public class LeaderOnlyConfiguration {
             ObjectProvider<LeaderElection> election,
             ObjectProvider<JobListener> listeners,
             ObjectProvider<SlotStore> store,
-            ObjectProvider<DataSource> database,
+            ApplicationDatabase database,
             ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling,
             ObjectProvider<GroupNodeFactory> groupNodes,
             ConfigurableBeanFactory beans,
@@ -49,7 +51,7 @@ public class LeaderOnlyConfiguration {
     }
 
     private static @Nullable SlotStore slots(
-            ObjectProvider<SlotStore> store, ObjectProvider<DataSource> database, Environment environment) {
+            ObjectProvider<SlotStore> store, ApplicationDatabase database, Environment environment) {
         SlotStore own = store.getIfAvailable();
         NodeSettings settings = new NodeSettings(environment);
         Path directory = settings.slots();
@@ -60,11 +62,10 @@ public class LeaderOnlyConfiguration {
         } else if (settings.usesKubernetes()) {
             return new KubernetesSettings(environment).slots();
         }
-        DataSource only = ApplicationDatabase.find(
-                database,
+        DataSource only = database.find(
                 "the slots of scheduled @LeaderOnly methods need",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
-        return only == null ? null : new DatabaseSettings(environment).slots(only);
+        return only == null ? null : new DatabaseSettings(environment, database).slots();
     }
 
     @Bean

@@ -1,13 +1,10 @@
 package dev.regente.election.spring.manual;
 
-import com.zaxxer.hikari.HikariDataSource;
-import dev.regente.election.JdbcRegister;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
-import dev.regente.election.spring.ElectionCustomizer;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.LeadershipEvent;
 import dev.regente.election.testing.FakeElection;
@@ -17,10 +14,8 @@ import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
-import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -45,19 +40,6 @@ abstract class ManualExamples {
     }
 
     abstract void report(Instant slot);
-
-    @Bean
-    ElectionCustomizer ownConnection(
-            @Value("${spring.datasource.url}") String url,
-            @Value("${spring.datasource.username}") String user,
-            @Value("${spring.datasource.password}") String password) {
-        HikariDataSource own = new HikariDataSource();
-        own.setJdbcUrl(url);
-        own.setUsername(user);
-        own.setPassword(password);
-        own.setMaximumPoolSize(1);
-        return election -> election.register(JdbcRegister.of(own));
-    }
 
     void job(DataSource database, LeaderElection election, ScheduledExecutorService executor) {
         ScheduledJob report = ScheduledJob.of(

@@ -1,0 +1,31 @@
+package dev.regente.election.spring;
+
+/**
+ * A bean that fences the current Spring transaction: it commits only if no newer leader has used the same resource.
+ *
+ * <pre>{@code
+ * @Transactional
+ * public void ship(Order order) {
+ *     fence.atCommit("orders");
+ *     ...
+ * }
+ * }</pre>
+ *
+ * <p>Call it before the transaction reads. The first call under a token seals the resource, so that older leaders commit nothing
+ * afterwards; it waits for at most twice {@code regente.fence-timeout}. The transaction takes no lock for the fence until its commit, and
+ * may be idle for any time before. It must be one of the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
+ */
+public interface TransactionFence {
+    /**
+     * Fences the transaction with the {@link CurrentToken}, or else with the token under which this instance leads now. If a newer leader
+     * has used the resource, this call or the commit throws {@link dev.regente.election.fencing.StaleTokenException}.
+     *
+     * @param resource names the data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one election or job group may use it
+     * @throws dev.regente.election.NotLeaderException if there is no such token
+     * @throws IllegalStateException outside a transaction
+     */
+    void atCommit(String resource);
+
+    /** Does the same as {@link #atCommit(String)} with a token that the caller has kept or received. */
+    void atCommit(String resource, long token);
+}
