@@ -5,12 +5,17 @@ import {once} from 'node:events';
 import {fileURLToPath} from 'node:url';
 import {chromium} from 'playwright-core';
 
-const SEARCHES = {
-  'split brain': 'docs/library/troubleshooting',
-  'graceful shutdown': 'docs/library/lifecycle',
-  'lock table': 'docs/library/database',
-  'failover': 'docs/benchmarks/election',
-};
+// words, the page that the search must find, and among how many of the first results
+const SEARCHES = [
+  ['exactly once', 'docs/library/scheduled-jobs.html', 1],
+  ['transactional', 'docs/library/fencing.html', 1],
+  ['bully', 'docs/concepts/', 1],
+  ['outage', 'docs/library/production.html', 1],
+  ['graceful shutdown', 'docs/library/lifecycle.html', 1],
+  ['lock table', 'docs/library/database.html', 1],
+  ['split brain', 'docs/library/troubleshooting.html', 3],
+  ['failover', 'docs/concepts/', 3],
+];
 const screenshots = process.argv[2];
 
 const server = spawn(fileURLToPath(new URL('../../regente', import.meta.url)), ['manual'], {
@@ -36,7 +41,7 @@ async function open(options) {
 
 for (const [colorScheme, width] of [['light', 1280], ['dark', 1280], ['light', 375], ['dark', 375]]) {
   const page = await open({colorScheme, viewport: {width, height: 800}});
-  for (const [name, ready] of [['index', '.vp-doc img'], ['docs/concepts/index', '.diagram svg'], ['docs/library/production', '.vp-doc table']]) {
+  for (const [name, ready] of [['index', '.VPHero img'], ['overview', '.vp-doc img'], ['docs/concepts/index', '.diagram svg'], ['docs/library/production', '.vp-doc table']]) {
     await page.goto(`${site}${name}.html`);
     await page.waitForSelector(ready);
     assert.equal(await page.evaluate('document.documentElement.scrollWidth'), width, `${name} is wider than the window`);
@@ -50,11 +55,11 @@ await page.goto(site, {waitUntil: 'networkidle'});
 // the button is there before Vue has mounted, and ignores clicks until then
 await page.waitForFunction("!!document.getElementById('app').__vue_app__");
 await page.click('.DocSearch-Button');
-for (const [words, expected] of Object.entries(SEARCHES)) {
+for (const [words, expected, places] of SEARCHES) {
   await page.fill('#localsearch-input', words);
   await page.waitForSelector(`.results mark:text-matches("^${words.split(' ')[0]}", "i")`);
-  const first = (await page.$$eval('a.result', (links) => links.map((link) => link.pathname))).slice(0, 3);
-  if (!first.includes(`/${expected}.html`)) problems.push(`"${words}" finds ${first}, not ${expected}`);
+  const first = (await page.$$eval('a.result', (links) => links.map((link) => link.pathname))).slice(0, places);
+  if (!first.includes(`/${expected}`)) problems.push(`"${words}" finds ${first}, not ${expected}`);
 }
 await page.goto(`${site}api/election-lib/index.html`);
 await page.waitForSelector('text=dev.regente.election.fencing');

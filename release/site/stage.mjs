@@ -1,5 +1,6 @@
 // Copies the pages that docs/README.md leads to, and all that they link to, into target/pages, where VitePress reads them.
 // The pages are written for a repository, so a README.md becomes an index.md, and a linked source file a page of its own.
+// The repository's own README.md becomes overview.md, because the site has a front page.
 import {execFileSync} from 'node:child_process';
 import fs from 'node:fs';
 import path from 'node:path';
@@ -25,7 +26,7 @@ function stage(file) {
     if (fs.statSync(source).isDirectory()) {
       return fs.existsSync(`${source}/README.md`) ? stage(path.posix.join(file, 'README.md')) : stageDirectory(file);
     } else if (file.endsWith('.md')) {
-      staged.set(file, file.replace(/README\.md$/, 'index.md'));
+      staged.set(file, file === 'README.md' ? 'overview.md' : file.replace(/README\.md$/, 'index.md'));
       write(staged.get(file), withSiteLinks(file, fs.readFileSync(source, 'utf8')));
     } else if (language || file === 'LICENSE') {
       const text = fs.readFileSync(source, 'utf8');
@@ -83,7 +84,48 @@ function javadoc() {
   });
 }
 
-stage('README.md');
+/** Writes the front page: the playground's picture, and a way in for each kind of reader. */
+function frontPage() {
+  const link = (file) => `/${stage(file).replace(/\.md$/, '')}`;
+  write('public/playground.png', fs.readFileSync(`${root}/docs/images/playground.png`));
+  const settings = {
+    layout: 'home',
+    search: false,
+    hero: {
+      name: 'Regente',
+      text: 'Leader election for Java',
+      tagline: 'One of your instances leads, and another takes over when it fails. A majority, a database or Kubernetes confirms the leader, and fencing tokens stop the old one.',
+      image: {src: '/playground.png', alt: 'The playground: five nodes, and the new leader with its crown'},
+      actions: [
+        {theme: 'brand', text: 'Overview', link: link('README.md')},
+        {theme: 'alt', text: 'Open the playground', link: '/playground/index.html', target: '_blank'},
+      ],
+    },
+    features: [
+      {
+        title: 'Run a job on one instance',
+        details: 'In Spring Boot, one annotation runs a scheduled job or a message listener on the leader only.',
+        linkText: 'Start with Spring Boot',
+        link: link('docs/library/spring-boot.md'),
+      },
+      {
+        title: 'Elect a leader in your own server',
+        details: 'Embed the library in plain Java, on Kubernetes, with a database, or on three machines and nothing else.',
+        linkText: 'Read the embedding guide',
+        link: link('docs/library/embedding-guide.md'),
+      },
+      {
+        title: 'Learn or teach the algorithms',
+        details: 'Break the Bully algorithm in a deterministic simulator, then write your own election in Java or Python.',
+        linkText: 'Find your first counterexample',
+        link: link('docs/start/first-counterexample.md'),
+      },
+    ],
+  };
+  write('index.md', `---\n${JSON.stringify(settings)}\n---\n`);
+}
+
+frontPage();
 fs.cpSync('../archives/target/playground', `${pages}/public/playground`, {recursive: true});
 fs.cpSync('node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js', `${pages}/public/mermaid.js`);
 fs.writeFileSync('target/navigation.json', JSON.stringify({sidebar: sidebar(), libraries: javadoc()}));

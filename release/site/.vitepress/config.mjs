@@ -4,6 +4,15 @@ import {defineConfig} from 'vitepress';
 
 const {sidebar, libraries} = JSON.parse(fs.readFileSync('target/navigation.json', 'utf8'));
 
+/**
+ * Ranks the guides above the pages that only record or list the same words. VitePress sends this function to the browser as text, so it
+ * must not use anything else of this file.
+ */
+function boostDocument(id) {
+  if (/\/(CHANGELOG|docs\/(benchmarks|internals|reference|spec|traces)\/)|\.pt-BR\.|\/pt\//.test(id)) return 0.5;
+  return /\/docs\/(library|concepts)\//.test(id) ? 2 : 1;
+}
+
 export default defineConfig({
   title: 'Regente',
   description: 'Leader election for Java, and a deterministic simulator',
@@ -37,8 +46,9 @@ export default defineConfig({
   themeConfig: {
     sidebar,
     outline: [2, 3],
-    search: {provider: 'local', options: {detailedView: true, miniSearch: {searchOptions: {combineWith: 'AND', fuzzy: 0.1}}}},
+    search: {provider: 'local', options: {detailedView: true, miniSearch: {searchOptions: {combineWith: 'AND', fuzzy: 0.1, boostDocument}}}},
     nav: [
+      {text: 'Manual', link: '/docs/'},
       {text: 'Playground', link: '/playground/index.html', target: '_blank'},
       {text: 'Javadoc', items: libraries.map((name) => ({text: name, link: `/api/${name}/index.html`, target: '_blank'}))},
       {text: 'Português', link: '/README.pt-BR'},
