@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 /** A pool that counts the JDBC calls that may reach the server, and fails those that the test has chosen. */
@@ -58,6 +59,11 @@ final class FaultyDataSource {
                 (any, method, arguments) ->
                         method.getName().equals("close") ? null : call(connection, method, arguments));
         return proxy(DataSource.class, (any, method, arguments) -> lasting);
+    }
+
+    /** Returns a {@code DataSource} that asks for its target each time. */
+    static DataSource routing(Supplier<DataSource> target) {
+        return proxy(DataSource.class, (any, method, arguments) -> call(target.get(), method, arguments));
     }
 
     /** Fails the calls with these numbers, counted from 0 from now on. */

@@ -15,6 +15,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -80,6 +81,23 @@ abstract class SchemaContract {
             connection.commit();
         }
         assertThatThrownBy(() -> ofTenant.seal(database.pool, 6)).hasMessageContaining("has seen 7");
+    }
+
+    @Test
+    void guardUsesTheTableOfEachUrlToWhichItIsRouted() throws Exception {
+        AtomicReference<DataSource> target = new AtomicReference<>();
+        DataSource routing = FaultyDataSource.routing(target::get);
+        long token = 50;
+        for (DataSource tenant : List.of(database.pool, database.tenantPool())) {
+            target.set(tenant);
+            guard.prepare(routing);
+            guard.seal(routing, token);
+            token = 7;
+        }
+        target.set(database.pool);
+        assertThatThrownBy(() -> guard.seal(routing, 7)).hasMessageContaining("has seen 50");
+        assertThat(database.number("SELECT token FROM " + Database.TENANT + ".regente_fencing"))
+                .isEqualTo(7);
     }
 
     @Test

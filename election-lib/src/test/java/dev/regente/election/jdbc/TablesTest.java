@@ -37,6 +37,25 @@ class TablesTest {
         }
     }
 
+    /** The URL is the same, and the user decides which table an unqualified name means. */
+    @Test
+    void guardHasTableForEachUser() throws Exception {
+        JdbcDataSource database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:users");
+        JdbcGuard guard = JdbcGuard.of("orders");
+        try (Connection owner = database.getConnection();
+                Statement statement = owner.createStatement()) {
+            guard.prepare(database);
+            guard.seal(database, 50);
+            statement.execute("CREATE USER tenant PASSWORD '' ADMIN; CREATE SCHEMA tenant");
+            database.setURL("jdbc:h2:mem:users;SCHEMA=tenant");
+            database.setUser("tenant");
+            guard.prepare(database);
+            guard.seal(database, 7);
+            assertThatThrownBy(() -> guard.seal(database, 6)).hasMessageContaining("has seen 7");
+        }
+    }
+
     private static void assertNamesBothReasons(ThrowingCallable start) {
         assertThatThrownBy(start)
                 .hasMessageMatching("(?i).*Table \"regente_[a-z]+\" not found.*not enough rights for object .*"

@@ -81,6 +81,15 @@ class InvoicesApplicationTest {
         await().atMost(Duration.ofMinutes(5))
                 .until(() -> get(leader, "election").contains("\"lastSlot\""));
         assertThat(get(leader, "election")).contains("\"Invoices.write\"", "\"nextSlot\"");
+        HttpRequest transfer = HttpRequest.newBuilder(uri(leader, "election"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        assertThat(HttpClient.newHttpClient()
+                        .send(transfer, HttpResponse.BodyHandlers.discarding())
+                        .statusCode())
+                .as("the endpoint is read-only")
+                .isEqualTo(405);
 
         // of two voters, none can lead alone: the lead is handed off while both run, once the other application is
         // ready
@@ -109,11 +118,14 @@ class InvoicesApplicationTest {
                 .until(() -> Files.exists(file) && Files.readString(file).contains("token " + token + ","));
     }
 
-    private static String get(ConfigurableApplicationContext instance, String endpoint) throws Exception {
+    private static URI uri(ConfigurableApplicationContext instance, String endpoint) {
         String port = instance.getEnvironment().getProperty("local.server.port");
-        URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/" + endpoint);
+        return URI.create("http://127.0.0.1:" + port + "/actuator/" + endpoint);
+    }
+
+    private static String get(ConfigurableApplicationContext instance, String endpoint) throws Exception {
         return HttpClient.newHttpClient()
-                .send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.ofString())
+                .send(HttpRequest.newBuilder(uri(instance, endpoint)).build(), HttpResponse.BodyHandlers.ofString())
                 .body();
     }
 }

@@ -177,6 +177,11 @@ abstract class FenceContract {
         AtomicInteger position = new AtomicInteger();
         await(() -> {
             long token = tokens.addAndGet(2);
+            old.driver.listener = (connection, sql) -> {};
+            // a seal does not depend on the manager, so its pauses are tried with one
+            if (manager == Manager.JPA && !commits(() -> old.fenced(token, () -> {}))) {
+                return false;
+            }
             AtomicInteger calls = new AtomicInteger();
             List<List<Long>> read = new CopyOnWriteArrayList<>();
             old.driver.listener = (connection, sql) -> {

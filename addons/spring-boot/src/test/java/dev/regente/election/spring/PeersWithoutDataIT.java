@@ -1,10 +1,7 @@
 package dev.regente.election.spring;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,20 +17,15 @@ class PeersWithoutDataIT {
     static class Application {}
 
     private static String logOfStart(String... arguments) {
-        PrintStream before = System.err;
-        ByteArrayOutputStream log = new ByteArrayOutputStream();
-        System.setErr(new PrintStream(log, true, UTF_8));
-        try {
+        try (CapturedLog log = new CapturedLog()) {
             new SpringApplicationBuilder(Application.class)
                     .web(WebApplicationType.NONE)
                     .registerShutdownHook(false)
                     .properties("regente.peers=1=127.0.0.1:0", "spring.main.banner-mode=off")
                     .run(arguments)
                     .close();
-        } finally {
-            System.setErr(before);
+            return log.text();
         }
-        return log.toString(UTF_8);
     }
 
     @Test

@@ -8,8 +8,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.NotLeaderException;
+import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.testing.FakeElection;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -105,6 +107,26 @@ class TenantsIT {
         for (String table : List.of("regente_slots", "regente_elections")) {
             assertThat(jdbc(first).queryForList("SELECT * FROM " + table)).isNotEmpty();
             assertThat(jdbc(second).queryForList("SELECT * FROM " + table)).isEmpty();
+        }
+    }
+
+    /** The library's tests have no logger to read. */
+    @Test
+    void guardWarnsOnceOfRoutingThatOnlySwitchesTheSchema() throws SQLException {
+        jdbc(first).execute("CREATE SCHEMA tenant");
+        DriverManagerDataSource database = new DriverManagerDataSource(first);
+        JdbcGuard guard = JdbcGuard.of("orders");
+        try (CapturedLog log = new CapturedLog()) {
+            guard.prepare(database);
+            guard.seal(database, 1);
+            database.setSchema("TENANT");
+            guard.inSchema("public").prepare(database);
+            guard.schemaPerTenant().inTable("other").prepare(database);
+            guard.schemaPerTenant().inTable("other").seal(database, 1);
+            assertThat(log.text()).isEmpty();
+            guard.seal(database, 2);
+            guard.seal(database, 3);
+            assertThat(log.text()).containsOnlyOnce("JdbcGuard.schemaPerTenant()");
         }
     }
 
