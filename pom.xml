@@ -701,6 +701,8 @@
         <!-- projects with a parent of their own, whose tests start whole applications -->
         <module>examples/spring-boot</module>
         <module>examples/spring-boot/boot3</module>
+        <module>testing/spring-boot</module>
+        <module>testing/spring-boot/oldest</module>
       </modules>
       <properties>
         <regente.tests.without>nothing</regente.tests.without>

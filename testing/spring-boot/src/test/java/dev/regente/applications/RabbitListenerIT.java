@@ -1,0 +1,81 @@
+package dev.regente.applications;
+
+import static dev.regente.applications.Instances.health;
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.springframework.amqp.rabbit.annotation.RabbitListener;
+import org.springframework.amqp.rabbit.config.ContainerCustomizer;
+import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+
+/** A leader-only listener on a real RabbitMQ. */
+class RabbitListenerIT extends ListenerContract {
+    static class Orders extends Journal.Listener {
+        @RabbitListener(id = "orders", queues = "${queue}")
+        void on(String message) {
+            handle(message);
+        }
+
+        @Bean
+        static ContainerCustomizer<SimpleMessageListenerContainer> shortLimits() {
+            return container -> {
+                container.setShutdownTimeout(CONTAINER_LIMIT_MILLIS);
+                container.setReceiveTimeout(100);
+                container.setDeclarationRetries(0);
+            };
+        }
+
+        @Bean
+        static ContainerCustomizer<DirectMessageListenerContainer> shortLimitOfDirectContainer() {
+            return container -> container.setShutdownTimeout(CONTAINER_LIMIT_MILLIS);
+        }
+    }
+
+    @Override
+    Broker broker() throws Exception {
+        return RabbitMq.shared();
+    }
+
+    @Override
+    Class<?> listener() {
+        return Orders.class;
+    }
+
+    @Override
+    SmartLifecycle container(ConfigurableApplicationContext context) {
+        return context.getBean(RabbitListenerEndpointRegistry.class).getListenerContainer("orders");
+    }
+
+    @Test
+    void transferAndShutdownWaitForTheHandlerOfDirectContainer() throws Exception {
+        checkTransferAndShutdown("spring.rabbitmq.listener.type=direct");
+    }
+
+    @Test
+    void transferWaitsForHandlerOfContainerThatTheApplicationHasStopped() throws Exception {
+        checkTransferWaitsForHandlerOfStoppedContainer();
+    }
+
+    @Test
+    void containerStartsAgainWhenItsDeletedQueueIsBack() throws Exception {
+        var a = instances.startLeader("a", List.of(listener()));
+        instances.send("1");
+        journal.awaitHandled("1");
+        RabbitMq.shared().delete(instances.queue);
+        await(() -> health(a).startsWith("DOWN") && health(a).contains("orders"), () -> health(a));
+        await(() -> health(a).contains("the start of orders failed"), () -> health(a));
+
+        RabbitMq.shared().create(instances.queue);
+        instances.send("2");
+        journal.awaitHandled("2");
+        await(() -> health(a).equals("UP {}"), () -> health(a));
+        assertThat(journal.violations).isEmpty();
+    }
+}

@@ -1,0 +1,194 @@
+package dev.regente.applications;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.spring.CurrentSlot;
+import dev.regente.election.spring.CurrentToken;
+import dev.regente.election.spring.LeaderOnly;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
+
+/** Two instances of a web application that uses all parts of the starter, as the manual describes them. */
+class WholeApplicationIT {
+    private static final List<Class<?>> BEANS = List.of(Jobs.class, PriceFeed.class, KafkaListenerIT.Orders.class);
+    private static final String[] PROPERTIES = {
+        "spring.main.web-application-type=servlet",
+        "server.address=127.0.0.1",
+        "server.port=0",
+        "management.endpoint.health.show-details=always",
+        "management.endpoint.health.probes.enabled=true",
+        "management.endpoint.health.group.liveness.include=livenessState,electionLive",
+        "management.endpoint.health.group.readiness.include=readinessState,electionReady",
+        "management.endpoints.web.exposure.include=health,election,metrics"
+    };
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    static class Jobs {
+        private final JdbcTemplate database;
+        private final String instance;
+
+        Jobs(JdbcTemplate database, @Value("${instance}") String instance) {
+            this.database = database;
+            this.instance = instance;
+            database.execute(
+                    "CREATE TABLE IF NOT EXISTS runs (job VARCHAR, instance VARCHAR, slot VARCHAR, token BIGINT)");
+        }
+
+        private void note(String job) {
+            String slot = CurrentSlot.get().map(Object::toString).orElse(null);
+            database.update(
+                    "INSERT INTO runs VALUES (?, ?, ?, ?)",
+                    job,
+                    instance,
+                    slot,
+                    CurrentToken.get().orElseThrow());
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(name = "report")
+        public void report() {
+            note("report");
+        }
+
+        @Scheduled(fixedDelay = 200)
+        @LeaderOnly
+        public void poll() {
+            note("poll");
+        }
+
+        @Scheduled(fixedRate = 500)
+        @LeaderOnly(group = "mail")
+        public void mail() {
+            note("mail");
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @LeaderOnly(name = "rare")
+        public void rare() {
+            note("rare");
+        }
+    }
+
+    @Component
+    @LeaderOnly
+    static class PriceFeed implements SmartLifecycle {
+        private volatile boolean running;
+
+        @Override
+        public void start() {
+            running = true;
+        }
+
+        @Override
+        public void stop() {
+            running = false;
+        }
+
+        @Override
+        public boolean isRunning() {
+            return running;
+        }
+    }
+
+    @Test
+    void allWorkMovesWithTheLeadership() throws Exception {
+        try (Instances instances = new Instances(Kafka.shared())) {
+            var a = instances.startLeader("a", BEANS, PROPERTIES);
+            var b = instances.start("b", BEANS, PROPERTIES);
+            checkLeader(instances, "a", a, b);
+            awaitRun(a, "mail", "%");
+            assertThat(get(a, "metrics/regente.job.run")).contains("\"report\"");
+            assertThat(post(b, "election/rare")).contains("\"done\":false");
+            post(a, "election/rare");
+            awaitRun(a, "rare", "a");
+
+            await("a transfer", () -> post(a, "election").contains("\"done\":true"));
+            checkLeader(instances, "b", b, a);
+
+            JdbcTemplate database = a.getBean(JdbcTemplate.class);
+            assertThat(database.queryForList("SELECT job || slot FROM runs WHERE slot IS NOT NULL", String.class))
+                    .isNotEmpty()
+                    .doesNotHaveDuplicates();
+            assertThat(instances.journal.handled).containsExactly("a: for a", "b: for b");
+        }
+    }
+
+    private void checkLeader(
+            Instances instances,
+            String name,
+            ConfigurableApplicationContext leader,
+            ConfigurableApplicationContext follower)
+            throws Exception {
+        await("the component runs", leader.getBean(PriceFeed.class)::isRunning);
+        assertThat(follower.getBean(PriceFeed.class).isRunning()).isFalse();
+        instances.send("for " + name);
+        instances.journal.awaitHandled("for " + name);
+        awaitRun(leader, "report", name);
+        awaitRun(leader, "poll", name);
+        assertThat(get(leader, "election")).contains("\"isLeader\":true", "\"report\"", "\"nextSlot\"", "\"mail\"");
+        for (var instance : List.of(leader, follower)) {
+            await("readiness", () -> get(instance, "health/readiness/electionReady")
+                    .contains("\"UP\""));
+            assertThat(get(instance, "health/liveness/electionLive")).contains("\"UP\"");
+            assertThat(get(instance, "health/electionJobs")).contains("\"UP\"");
+        }
+    }
+
+    private static void awaitRun(ConfigurableApplicationContext context, String job, String instance) {
+        await(job + " runs on " + instance, () -> !context.getBean(JdbcTemplate.class)
+                .queryForList("SELECT job FROM runs WHERE job = ? AND instance LIKE ?", job, instance)
+                .isEmpty());
+    }
+
+    private String get(ConfigurableApplicationContext instance, String path) throws Exception {
+        return http.send(request(instance, path).build(), HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    private String post(ConfigurableApplicationContext instance, String path) throws Exception {
+        HttpRequest request = request(instance, path)
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return response.body();
+    }
+
+    private static HttpRequest.Builder request(ConfigurableApplicationContext instance, String path) {
+        String port = instance.getEnvironment().getProperty("local.server.port");
+        return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/" + path));
+    }
+
+    static class DroppingListener {
+        @KafkaListener(id = "orders", topics = "${queue}")
+        @LeaderOnly
+        public void on(String message) {}
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void leaderOnlyOnListenerMethodIsWarnedOf(CapturedOutput output) throws Exception {
+        try (Instances instances = new Instances(Kafka.shared())) {
+            instances.start("a", List.of(DroppingListener.class), "regente.listeners=");
+            await("the warning", () -> output.toString().contains("DroppingListener.on is a message listener"));
+            assertThat(output).contains("followers receive its messages and drop them", "regente.listeners");
+        }
+    }
+}
