@@ -26,7 +26,7 @@ public sealed interface Security {
      *
      * @param certificate the certificate of this node in PEM with those between it and its authority; or, if there is no
      *     {@code key}, a PKCS #12 file with both
-     * @param key its private key in PEM (PKCS #8), which only its owner may read; null with PKCS #12
+     * @param key its private key in PEM without a password, which only its owner may read; null with PKCS #12
      * @param password the file whose first line is the password of the PKCS #12 file; null with PEM
      * @param authority the certificates of the authorities that the other nodes' certificates may come from, in PEM
      */

@@ -16,6 +16,7 @@ import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -52,6 +53,20 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         return Pem.certificates(SecretFile.read("the file of the authority", file), file.toString());
     }
 
+    /** Creates the TLS context of a client from PEM texts; see {@code ServerTls.forClient}. */
+    public static SSLContext clientContext(byte[] authorities, byte[] certificate, byte[] key)
+            throws CredentialException, GeneralSecurityException, IOException {
+        TrustManager[] trust =
+                authorities == null ? null : trustManagers(Pem.certificates(authorities, "the authority"));
+        if (certificate == null) {
+            return context(null, trust);
+        }
+        String name = "the client certificate";
+        List<X509Certificate> chain = Pem.certificates(certificate, name);
+        return new OwnCertificate(name, Pem.privateKey(key, chain.get(0).getPublicKey(), "client-key"), chain)
+                .context(trust);
+    }
+
     /** Returns trust managers that accept certificates of these authorities. */
     public static TrustManager[] trustManagers(List<X509Certificate> authorities)
             throws GeneralSecurityException, IOException {
@@ -70,8 +85,13 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         keys.setKeyEntry("own", key, IN_MEMORY, chain.toArray(new Certificate[0]));
         KeyManagerFactory factory = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
         factory.init(keys, IN_MEMORY);
+        return context(factory.getKeyManagers(), trust);
+    }
+
+    /** Creates a TLS context; {@code keys} is null for one without a certificate. */
+    public static SSLContext context(KeyManager[] keys, TrustManager[] trust) throws GeneralSecurityException {
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(factory.getKeyManagers(), trust, null);
+        context.init(keys, trust, null);
         return context;
     }
 
@@ -89,9 +109,9 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
                             + " is not PEM; if it is PKCS #12, which holds the key too, give its password's file in place of a key");
         }
         List<X509Certificate> chain = Pem.certificates(bytes, certificate.toString());
-        String algorithm = chain.get(0).getPublicKey().getAlgorithm();
         byte[] secret = SecretFile.readPrivate("the private key", keyFile);
-        return new OwnCertificate(certificate.toString(), Pem.privateKey(secret, algorithm, keyFile.toString()), chain);
+        return new OwnCertificate(
+                certificate.toString(), Pem.privateKey(secret, chain.get(0).getPublicKey(), keyFile.toString()), chain);
     }
 
     private static OwnCertificate readPkcs12(Path file, Path password) throws CredentialException {

@@ -1,24 +1,29 @@
 package dev.regente.election.security;
 
 import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads certificates and private keys in PEM. */
+/** Reads certificates and private keys in PEM, for nodes, servers and the Kubernetes client alike. */
 final class Pem {
-    private static final Pattern BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END \\1-----");
+    private static final Pattern BLOCK = Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----([A-Za-z0-9+/=\\s]+)-----END");
+
+    private static final Set<String> KEYS = Set.of("PRIVATE KEY", "RSA PRIVATE KEY", "EC PRIVATE KEY");
 
     private record Block(String label, String base64) {}
 
@@ -30,53 +35,90 @@ final class Pem {
     }
 
     /**
-     * Returns all certificates, in order.
+     * Returns all certificates, in order. Without a block of a certificate, the bytes may be DER or PKCS #7.
      *
      * @param name the name of the file, for messages
      */
     static List<X509Certificate> certificates(byte[] bytes, String name) throws CredentialException {
         List<X509Certificate> found = new ArrayList<>();
-        for (Block block : blocks(bytes)) {
-            if (block.label().equals("CERTIFICATE")) {
-                found.add(certificate(decode(block, name), name));
+        try {
+            for (Block block : blocks(bytes)) {
+                if (block.label().matches("(X509 )?CERTIFICATE")) {
+                    found.addAll(parse(decode(block, name)));
+                }
             }
+        } catch (CertificateException e) {
+            throw new CredentialException(name + " holds a certificate that cannot be read: " + e.getMessage(), e);
+        }
+        String none = name + " holds no certificate (a block that begins with -----BEGIN CERTIFICATE-----)";
+        try {
+            found = found.isEmpty() ? parse(bytes) : found;
+        } catch (CertificateException e) {
+            // without the cause, because the file may be a key
+            throw new CredentialException(none);
         }
         if (found.isEmpty()) {
-            throw new CredentialException(
-                    name + " holds no certificate (a block that begins with" + " -----BEGIN CERTIFICATE-----)");
+            throw new CredentialException(none);
         }
         return found;
     }
 
-    /** Returns the private key, which must be PKCS #8 without a password. */
-    static PrivateKey privateKey(byte[] bytes, String algorithm, String name) throws CredentialException {
-        for (Block block : blocks(bytes)) {
-            if (block.label().equals("PRIVATE KEY")) {
-                try {
-                    return KeyFactory.getInstance(algorithm)
-                            .generatePrivate(new PKCS8EncodedKeySpec(decode(block, name)));
-                } catch (GeneralSecurityException e) {
-                    // without the cause, which might quote the key
-                    throw new CredentialException(
-                            name + " holds no private key for the certificate's algorithm, " + algorithm);
-                }
-            }
-            if (block.label().endsWith("PRIVATE KEY")) {
-                throw new CredentialException(name + " holds a key in the form '" + block.label()
-                        + "': write it as PKCS #8 without a password, with openssl pkcs8 -topk8 -nocrypt -in " + name);
-            }
-        }
-        throw new CredentialException(
-                name + " holds no private key (a block that begins with -----BEGIN PRIVATE KEY-----)");
+    private static List<X509Certificate> parse(byte[] encoded) throws CertificateException {
+        return CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(encoded)).stream()
+                .map(X509Certificate.class::cast)
+                .toList();
     }
 
-    private static X509Certificate certificate(byte[] encoded, String name) throws CredentialException {
-        try {
-            return (X509Certificate)
-                    CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(encoded));
-        } catch (CertificateException e) {
-            throw new CredentialException(name + " holds a certificate that cannot be read: " + e.getMessage(), e);
+    /** Returns the private key for a public key. It must have no password, and be in PKCS #8 or in the older form of RSA or EC. */
+    static PrivateKey privateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
+        String problem = "no private key (a block that begins with -----BEGIN PRIVATE KEY-----)";
+        for (Block block : blocks(bytes)) {
+            if (KEYS.contains(block.label())) {
+                return privateKey(block, publicKey, name);
+            } else if (block.label().endsWith("PRIVATE KEY")) {
+                problem = "a key in the form '" + block.label()
+                        + "': write it as PKCS #8 without a password, with openssl pkcs8 -topk8 -nocrypt -in " + name;
+            }
         }
+        throw new CredentialException(name + " holds " + problem);
+    }
+
+    /** The JDK reads only PKCS #8, and kubeadm, kind and k3s write the forms of RSA and EC, which lack its envelope. */
+    private static PrivateKey privateKey(Block block, PublicKey publicKey, String name) throws CredentialException {
+        byte[] der = decode(block, name);
+        if (!block.label().equals("PRIVATE KEY")) {
+            byte[] version = {0x02, 0x01, 0x00};
+            der = element(0x30, version, algorithmOf(publicKey), element(0x04, der));
+        }
+        try {
+            return KeyFactory.getInstance(publicKey.getAlgorithm()).generatePrivate(new PKCS8EncodedKeySpec(der));
+        } catch (GeneralSecurityException e) {
+            // without the cause, which might quote the key
+            throw new CredentialException(
+                    name + " holds no private key for the certificate's algorithm, " + publicKey.getAlgorithm());
+        }
+    }
+
+    /** Returns the first element in the DER sequence of a public key, which names the algorithm and the curve. */
+    private static byte[] algorithmOf(PublicKey key) {
+        byte[] der = key.getEncoded();
+        int start = 2 + (der[1] < 0 ? der[1] & 0x7F : 0);
+        return Arrays.copyOfRange(der, start, start + 2 + der[start + 1]);
+    }
+
+    private static byte[] element(int tag, byte[]... parts) {
+        int length = Arrays.stream(parts).mapToInt(part -> part.length).sum();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(tag);
+        if (length > 0xFF) {
+            out.write(0x82);
+            out.write(length >> 8);
+        } else if (length > 0x7F) {
+            out.write(0x81);
+        }
+        out.write(length);
+        Arrays.stream(parts).forEach(out::writeBytes);
+        return out.toByteArray();
     }
 
     private static byte[] decode(Block block, String name) throws CredentialException {

@@ -40,7 +40,7 @@ public final class ServerTls {
      *
      * @param certificate the certificate in PEM with the intermediate ones up to its authority; or, without {@code key}, a PKCS #12
      *     file with both
-     * @param key its private key in PEM (PKCS #8), which only its owner may read; null with PKCS #12
+     * @param key its private key in PEM without a password, which only its owner may read; null with PKCS #12
      * @param password the file whose first line is the password of the PKCS #12 file; null with PEM
      * @param authority the certificates, in PEM, of the authorities that may issue the other nodes' certificates; null for those
      *     that the JDK trusts
@@ -103,9 +103,24 @@ public final class ServerTls {
      */
     public static SSLContext trusting(Path authority) {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, OwnCertificate.trustManagers(OwnCertificate.readAuthorities(authority)), null);
-            return context;
+            return OwnCertificate.context(
+                    null, OwnCertificate.trustManagers(OwnCertificate.readAuthorities(authority)));
+        } catch (CredentialException | IOException | GeneralSecurityException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    /**
+     * Returns a context for calls to a server, from texts in PEM such as those of a kubeconfig.
+     *
+     * @param authorities those that may issue the server's certificate; null for those that the JDK trusts
+     * @param certificate that of the caller, with its private {@code key}; both null if it has none
+     * @throws IllegalArgumentException if a text cannot be read; the message is one line, without secrets
+     */
+    public static SSLContext forClient(
+            byte @Nullable [] authorities, byte @Nullable [] certificate, byte @Nullable [] key) {
+        try {
+            return OwnCertificate.clientContext(authorities, certificate, key);
         } catch (CredentialException | IOException | GeneralSecurityException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

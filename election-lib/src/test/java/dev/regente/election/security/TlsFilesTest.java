@@ -12,9 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +48,43 @@ class TlsFilesTest {
         assertThat(valid.encrypts()).isTrue();
         assertThat(valid.files()).containsExactly(valid.certificate(), key(), valid.authority());
         assertThat(valid.load("toys", N1).toString()).startsWith("a certificate that is valid until 20");
+    }
+
+    /** {@code openssl ecparam -genkey}, kubeadm and cert-manager write such keys. */
+    @Test
+    void keysWithoutTheEnvelopeOfPkcs8AreRead() throws Exception {
+        for (String algorithm : List.of("EC", "RSA")) {
+            KeyPair keys = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+            byte[] pem = Authority.pem(
+                            algorithm + " PRIVATE KEY",
+                            withoutEnvelope(keys.getPrivate().getEncoded()))
+                    .getBytes(StandardCharsets.US_ASCII);
+            assertThat(Pem.privateKey(pem, keys.getPublic(), "old.key")).isEqualTo(keys.getPrivate());
+        }
+        byte[] damaged = Authority.pem("EC PRIVATE KEY", new byte[40]).getBytes(StandardCharsets.US_ASCII);
+        assertThatThrownBy(() -> Pem.privateKey(damaged, Authority.newKeys().getPublic(), "old.key"))
+                .hasMessage("old.key holds no private key for the certificate's algorithm, EC");
+    }
+
+    /** PKCS #8 is a sequence of a version, the algorithm, and a string of bytes with the key. */
+    private static byte[] withoutEnvelope(byte[] der) {
+        int algorithm = afterHeader(der, 0) + 3;
+        int key = afterHeader(der, algorithm) + der[algorithm + 1];
+        return Arrays.copyOfRange(der, afterHeader(der, key), der.length);
+    }
+
+    private static int afterHeader(byte[] der, int element) {
+        return element + 2 + (der[element + 1] < 0 ? der[element + 1] & 0x7F : 0);
+    }
+
+    @Test
+    void certificatesAreReadFromDerAndFromAmongOtherBlocks() throws Exception {
+        byte[] der = authority.certificate().getEncoded();
+        String mixed = "a comment\n" + Authority.pem("PRIVATE KEY", new byte[40]) + Authority.pem("CERTIFICATE", der);
+        for (byte[] file : List.of(der, mixed.getBytes(StandardCharsets.US_ASCII))) {
+            assertThat(Pem.certificates(file, "ca")).containsExactly(authority.certificate());
+        }
+        assertThatThrownBy(() -> Pem.certificates(new byte[0], "ca")).hasMessageContaining("ca holds no certificate");
     }
 
     @Test
@@ -95,7 +135,8 @@ class TlsFilesTest {
         assertThatThrownBy(() -> new TlsFiles(valid.certificate(), key(), null, key()).load("toys", N1))
                 .hasMessageContaining(key() + " holds no certificate");
         Path old = directory.resolve("old.key");
-        Authority.writeSecret(old, Authority.pem("EC PRIVATE KEY", new byte[40]).getBytes(StandardCharsets.US_ASCII));
+        Authority.writeSecret(
+                old, Authority.pem("ENCRYPTED PRIVATE KEY", new byte[40]).getBytes(StandardCharsets.US_ASCII));
         assertThatThrownBy(() -> new TlsFiles(valid.certificate(), old, null, valid.authority()).load("toys", N1))
                 .hasMessageContaining("openssl pkcs8 -topk8 -nocrypt -in " + old);
         Path noise = directory.resolve("noise");
