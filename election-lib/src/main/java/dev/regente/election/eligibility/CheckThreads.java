@@ -1,5 +1,6 @@
 package dev.regente.election.eligibility;
 
+import dev.regente.election.loop.Waits;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -22,11 +23,12 @@ public final class CheckThreads {
     /** Creates the threads, with this name, when they are needed. */
     public CheckThreads(String name) {
         threads = new ThreadPoolExecutor(
-                MAX_THREADS, MAX_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), work -> {
-                    Thread thread = new Thread(work, name);
-                    thread.setDaemon(true);
-                    return thread;
-                });
+                MAX_THREADS,
+                MAX_THREADS,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                work -> Waits.daemon(name, work));
         // discards checks after the end of the node
         threads.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
     }

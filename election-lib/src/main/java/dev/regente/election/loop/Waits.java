@@ -40,8 +40,13 @@ public final class Waits {
 
     /** Runs a task on a new daemon thread. */
     public static void inBackground(String name, Runnable task) {
+        daemon(name, task).start();
+    }
+
+    /** Creates a daemon thread, and does not start it. */
+    public static Thread daemon(String name, Runnable task) {
         Thread thread = new Thread(task, name);
         thread.setDaemon(true);
-        thread.start();
+        return thread;
     }
 }

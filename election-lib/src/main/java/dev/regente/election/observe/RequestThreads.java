@@ -1,6 +1,7 @@
 package dev.regente.election.observe;
 
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.Waits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -31,8 +32,7 @@ final class RequestThreads implements Executor {
         while (running.size() >= LIMIT) {
             makeRoom();
         }
-        Thread thread = new Thread(() -> run(request), name);
-        thread.setDaemon(true);
+        Thread thread = Waits.daemon(name, () -> run(request));
         thread.start();
         running.put(thread, NanoClock.nanos());
     }

@@ -1,6 +1,7 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.loop.SupervisedThread;
+import dev.regente.election.loop.Waits;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -17,11 +18,8 @@ final class BackgroundThread {
     private final ThreadPoolExecutor executor;
 
     BackgroundThread(String name) {
-        executor = new ThreadPoolExecutor(1, 1, 2, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), work -> {
-            Thread thread = new Thread(work, name);
-            thread.setDaemon(true);
-            return thread;
-        });
+        executor = new ThreadPoolExecutor(
+                1, 1, 2, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), work -> Waits.daemon(name, work));
         executor.allowCoreThreadTimeOut(true);
     }
 

@@ -82,42 +82,22 @@ public record MeshConfig(
 
     /** Returns a copy with these channels. */
     public MeshConfig withChannels(List<String> names) {
-        return new MeshConfig(
-                cluster, self, bind, peers, identity, session, facts, profile, names, insecure, credentials, times);
+        return with(bind, names, credentials);
     }
 
     /** Returns a copy whose nodes prove who they are with this key. */
     public MeshConfig withKey(CredentialSource key) {
-        return new MeshConfig(
-                cluster,
-                self,
-                bind,
-                peers,
-                identity,
-                session,
-                facts,
-                profile,
-                channels,
-                insecure,
-                Optional.of(key),
-                times);
+        return with(bind, channels, Optional.of(key));
     }
 
     /** Returns a copy that listens on this port. */
     public MeshConfig withPort(int port) {
+        return with(new Address(bind.host(), port), channels, credentials);
+    }
+
+    private MeshConfig with(Address local, List<String> names, Optional<CredentialSource> keys) {
         return new MeshConfig(
-                cluster,
-                self,
-                new Address(bind.host(), port),
-                peers,
-                identity,
-                session,
-                facts,
-                profile,
-                channels,
-                insecure,
-                credentials,
-                times);
+                cluster, self, local, peers, identity, session, facts, profile, names, insecure, keys, times);
     }
 
     /** Throws if this node cannot or must not use this address. */
