@@ -148,7 +148,7 @@ class ArchitectureTest {
                         .forEach(access -> readers.add(access.getOriginOwner().getName()));
             }
         }
-        assertThat(readers).as("callers of System.nanoTime").hasSizeLessThanOrEqualTo(1);
+        assertThat(readers).as("callers of System.nanoTime").containsExactly("dev.regente.election.loop.NanoClock");
     }
 
     @ParameterizedTest

@@ -124,7 +124,8 @@ public abstract class ElectionContract {
         awaitState(only, Election::isLeader);
         long token = only.lead().orElseThrow().token();
         database.begin(TestDatabase.Trouble.ANSWERS_LOST);
-        Thread.sleep(8_000);
+        // a lease has three renewals, so the leadership outlasts it only if the unanswered ones count
+        await("six renewals whose answers are lost", () -> database.lostAnswers() >= 6);
         assertThat(only.lead().orElseThrow().token()).isEqualTo(token);
         database.end();
     }

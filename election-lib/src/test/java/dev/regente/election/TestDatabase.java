@@ -31,6 +31,7 @@ final class TestDatabase {
 
     private final String url;
     private final AtomicInteger statements = new AtomicInteger();
+    private final AtomicInteger lostAnswers = new AtomicInteger();
     private final Object change = new Object();
     private volatile Trouble trouble;
 
@@ -68,17 +69,18 @@ final class TestDatabase {
                     throw new SQLException("the database is read-only, for the test");
                 }
                 if (trouble == Trouble.ANSWERS_LOST && sql.startsWith("UPDATE")) {
-                    return unanswered((Statement) call(method, connection, arguments));
+                    return unanswered((Statement) call(method, connection, arguments), sql);
                 }
             }
             return call(method, connection, arguments);
         });
     }
 
-    private static Object unanswered(Statement statement) {
+    private Object unanswered(Statement statement, String sql) {
         return proxy(java.sql.PreparedStatement.class, (method, arguments) -> {
             Object answer = call(method, statement, arguments);
             if (method.getName().equals("executeUpdate")) {
+                lostAnswers.addAndGet(sql.contains("regente_elections") ? (Integer) answer : 0);
                 throw new SQLException("the connection broke, for the test");
             }
             return answer;
@@ -94,6 +96,11 @@ final class TestDatabase {
             trouble = null;
             change.notifyAll();
         }
+    }
+
+    /** Returns the number of changes of an election that were made, and whose answer was lost. */
+    int lostAnswers() {
+        return lostAnswers.get();
     }
 
     int statements() {
