@@ -782,6 +782,8 @@
               <quiet>true</quiet>
               <legacyMode>${javadoc.on.class.path}</legacyMode>
               <notimestamp>true</notimestamp>
+              <!-- they keep working, but a new reader should not find them -->
+              <nodeprecated>true</nodeprecated>
             </configuration>
             <executions>
               <execution>

@@ -267,16 +267,16 @@ public final class Election implements LeaderElection, AutoCloseable {
         return control.request(request);
     }
 
-    /** @deprecated use {@link ElectionControl#request(Attachment, Ask)} */
+    /** @deprecated use {@link Attachment#request(Ask)} */
     @Deprecated
     public boolean ask(Attachment<?> attachment, Ask ask) {
-        return control.request(attachment, ask);
+        return attachment.request(ask);
     }
 
-    /** @deprecated use {@link ElectionControl#request(Attachment, Supplier)} */
+    /** @deprecated use {@link Attachment#request(Supplier)} */
     @Deprecated
     public boolean ask(Attachment<?> attachment, Supplier<Ask> ask) {
-        return control.request(attachment, ask);
+        return attachment.request(ask);
     }
 
     /** @deprecated use {@link ElectionControl#isolate} */

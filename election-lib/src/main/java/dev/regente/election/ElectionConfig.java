@@ -78,7 +78,11 @@ public record ElectionConfig(
     private static final int MAX_TESTED_VOTERS = 9;
     private static final Duration MIN_HEARTBEAT = Duration.ofMillis(1);
 
-    /** Checks everything that can be checked before a socket is opened; each message has the numbers and the remedy. */
+    /**
+     * Checks everything that can be checked before a socket is opened; each message has the numbers and the remedy.
+     *
+     * @hidden programs use the builder
+     */
     public ElectionConfig {
         addresses = Collections.unmodifiableMap(new TreeMap<>(addresses));
         check(
@@ -127,7 +131,11 @@ public record ElectionConfig(
         }
     }
 
-    /** Creates a configuration whose lease store, if it has one, is a database. */
+    /**
+     * Creates a configuration whose lease store, if it has one, is a database.
+     *
+     * @hidden programs use the builder
+     */
     public ElectionConfig(
             String cluster,
             NodeId self,
@@ -168,7 +176,11 @@ public record ElectionConfig(
                 register.orElse(null));
     }
 
-    /** Creates a configuration with the default clock tolerance. */
+    /**
+     * Creates a configuration with the default clock tolerance.
+     *
+     * @hidden programs use the builder
+     */
     public ElectionConfig(
             String cluster,
             NodeId self,

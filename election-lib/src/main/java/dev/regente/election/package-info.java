@@ -1,7 +1,7 @@
 /**
  * The public API: an election in your own server. Start with {@link dev.regente.election.Election}.
  *
- * <p>Programs also use {@code fencing}, {@code schedule}, {@code observe} and {@code kernel}; the other packages are internal.
+ * <p>The overview page sorts all types into everyday, extension and course API. Packages that the module does not export are internal.
  */
 @NullMarked
 package dev.regente.election;

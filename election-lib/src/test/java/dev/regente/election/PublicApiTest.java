@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
@@ -64,6 +65,25 @@ class PublicApiTest {
                         + " -Dsurefire.failIfNoSpecifiedTests=false"
                         + " -Dregente.api.rewrite=true")
                 .isEqualTo(lines);
+    }
+
+    /** The overview has each type of the main package that is not deprecated, and each other package as a whole. */
+    @Test
+    void overviewOfTheJavadocHasTheWholeApi() throws Exception {
+        String main = Election.class.getPackageName();
+        SortedSet<String> expected = exported();
+        expected.remove(main);
+        types(main).stream()
+                .filter(type -> type.getEnclosingClass() == null && !type.isAnnotationPresent(Deprecated.class))
+                .forEach(type -> expected.add(type.getName()));
+        expected.addAll(List.of(main + ".kernel.NodeId", main + ".kernel.Explanation"));
+        String overview = Files.readString(MODULE.resolve("src/main/javadoc/overview.html"));
+        assertThat(Pattern.compile("\\{@link ([\\w.]+)}")
+                        .matcher(overview)
+                        .results()
+                        .map(link -> link.group(1))
+                        .distinct())
+                .containsExactlyInAnyOrderElementsOf(expected);
     }
 
     private static SortedSet<String> exported() throws IOException {
