@@ -305,7 +305,7 @@ public record ElectionConfig(
         int voters = roster.voters().size();
         int spare = voters - roster.quorum();
         if (leaseStore != null) {
-            // the register gives the votes
+            // the lease store gives the votes
             voters = 0;
         } else if (voters == 1) {
             lines.add("1 voter survives no failure: list at least 3");
@@ -420,7 +420,7 @@ public record ElectionConfig(
                 all,
                 profile(service),
                 List.of(),
-                // the candidates of a register have a key too
+                // the candidates of a lease store have a key too
                 insecure || leaseStore != null || (electionsOnly && security instanceof Security.SharedKey),
                 credentials(),
                 MeshConfig.Times.forRoundTrip(timeout.toNanos()));

@@ -136,7 +136,7 @@ final class ElectionDriver implements KernelSetup.Listener {
         loop().open(named, objections::start);
     }
 
-    /** Releases the lead, and ends the kernel and the checks. On the loop. */
+    /** Releases the leadership, and ends the kernel and the checks. On the loop. */
     void end() {
         ask(new ElectionAsk.Close());
         objections.stop();
@@ -169,13 +169,13 @@ final class ElectionDriver implements KernelSetup.Listener {
         return ask instanceof ElectionAsk.Eligible eligible ? objections.requested(eligible) : ask;
     }
 
-    /** Gives up a lead whose {@code onElected} has failed. */
+    /** Gives up a leadership whose {@code onElected} has failed. */
     void giveUp(Lead lead, Duration pause) {
         loop().run(() -> {
             // a later lead has its own onElected call, and must not end here
             if (state.leads(lead)) {
                 LOG.warn(
-                        "{}: gives up the {} because onElected failed, and does not stand for {}",
+                        "{}: gives up the {} because onElected failed, and is no candidate for {}",
                         config.self(),
                         lead,
                         Durations.text(pause));

@@ -26,7 +26,7 @@ import java.util.Optional;
  * }</pre>
  *
  * <p>All elections share the node's connections, its heartbeat, its disk writes and its callback thread; each has a kernel,
- * a promise record, a leadership and a token of its own, and the end or failure of one does not affect the others. An election may be
+ * a record of votes, a leadership and a token of its own, and the end or failure of one does not affect the others. An election may be
  * opened at any time and on the nodes in any order: a node on which it is not open counts as down.
  *
  * <p>All elections have the cluster, peers, safety level, algorithm and times of the node; each has its own priority and

@@ -103,7 +103,7 @@ public sealed interface ElectionRequest {
      * Replaces the disk of this node, which is lost for good, by the new one that it runs on now. Without this request, a new
      * disk under a known id does not vote.
      *
-     * @param force whether a majority's records are enough; then a promise that only the missing nodes know of may be broken
+     * @param force whether a majority's records are enough; then a vote that only the missing nodes know of may be broken
      */
     record Replace(boolean force) implements ElectionRequest {}
 }

@@ -16,7 +16,7 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known leader and the lead of this node, for the answers of {@link Election}. Turns notices of the kernel into events and
+ * The known leader and the leadership of this node, for the answers of {@link Election}. Turns notices of the kernel into events and
  * callbacks. Written on the event loop, read from any thread.
  */
 final class ElectionState {
@@ -41,7 +41,7 @@ final class ElectionState {
     // on the loop
     private @Nullable DatedExplanation lastExplanation;
     private @Nullable HandOffResult lastHandOff;
-    /** The lead whose {@code onElected} was queued, and whose {@code onRevoked} was not. */
+    /** The leadership whose {@code onElected} was queued, and whose {@code onRevoked} was not. */
     private volatile @Nullable Lead announcedLead;
 
     private long announcedNanos;
@@ -51,7 +51,7 @@ final class ElectionState {
     private long publishedToken = NO_TOKEN;
 
     // on the callback thread
-    /** The lead whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
+    /** The leadership whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
     private volatile @Nullable Lead toldLead;
 
     /** Fires when the lease of {@link #toldLead} may have run out. */
@@ -59,12 +59,12 @@ final class ElectionState {
 
     private boolean owesRevokedEvent;
 
-    /** The lead of this node and the matching {@link #leadership}, in one object so that both are read together. */
+    /** The leadership of this node and the matching {@link #leadership}, in one object so that both are read together. */
     private record Own(Lead lead, Leadership leadership) {}
 
     private record DatedExplanation(Explanation explanation, long nanos) {}
 
-    /** @param giveUp ends a lead whose {@code onElected} failed, with the time for which this node is then no candidate */
+    /** @param giveUp ends a leadership whose {@code onElected} failed, with the time for which this node is then no candidate */
     ElectionState(Callbacks callbacks, BiConsumer<Lead, Duration> giveUp) {
         this.callbacks = callbacks;
         this.giveUp = giveUp;
@@ -78,7 +78,7 @@ final class ElectionState {
         return current != null && current.lead().isValid() ? current.lead() : null;
     }
 
-    /** Returns the known leader: this node exactly while {@link #validLead} returns a lead. */
+    /** Returns the known leader: this node exactly while {@link #validLead} returns a leadership. */
     Leadership leadership() {
         Own current = ownLead;
         if (current != null && current.lead().isValid()) {
@@ -117,7 +117,7 @@ final class ElectionState {
         leftReason = null;
     }
 
-    /** Ends the lead and all waits at once, and queues {@code onRevoked}: all without the event loop, which the application may have blocked. */
+    /** Ends the leadership and all waits at once, and queues {@code onRevoked}: all without the event loop, which the application may have blocked. */
     void leave(String reason) {
         synchronized (changed) {
             leftReason = leftReason == null ? reason : leftReason;
@@ -134,7 +134,7 @@ final class ElectionState {
         return leftReason != null;
     }
 
-    /** From now on the application hears only of the end of a lead whose beginning it has heard of. */
+    /** From now on the application hears only of the end of a leadership whose beginning it has heard of. */
     void dropCallbacks() {
         dropsCallbacks = true;
     }
@@ -152,7 +152,7 @@ final class ElectionState {
 
     // --- on the loop
 
-    /** Whether this node has announced a lead that has not ended. */
+    /** Whether this node has announced a leadership that has not ended. */
     boolean leads() {
         return announcedLead != null;
     }
@@ -176,7 +176,7 @@ final class ElectionState {
         publish(ElectionEvent.Kind.STARTED, 0, "", nanos);
     }
 
-    /** Begins or extends a lead. Returns false if the application has seen it run out, so that the kernel must end it. */
+    /** Begins or extends a leadership. Returns false if the application has seen it run out, so that the kernel must end it. */
     boolean extend(long token, long untilNanos) {
         Own current = ownLead;
         if (current != null && current.lead().tokenOrZero() == token) {
@@ -220,7 +220,7 @@ final class ElectionState {
 
     private void elected(long token, long nanos) {
         Own current = ownLead;
-        // kernels publish the end of a lead first; without one it is over already
+        // kernels publish the end of a leadership first; without one it is over already
         Lead lead = current != null && current.lead().tokenOrZero() == token ? current.lead() : begin(token, nanos);
         Runnable revoke = thread.prepare("onRevoked", revocation(lead, RevokeReason.BROKEN));
         callbacks.metrics.elected(token);
@@ -295,7 +295,7 @@ final class ElectionState {
         return lastHandOff;
     }
 
-    /** Ends the lead at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
+    /** Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
     void suspend() {
         Own current = ownLead;
         if (current != null) {
@@ -311,7 +311,7 @@ final class ElectionState {
     }
 
     /**
-     * Ends the lead, because the node has stopped by itself. May be called again if it has failed.
+     * Ends the leadership, because the node has stopped by itself. May be called again if it has failed.
      *
      * @param startsAgain whether another generation follows
      */

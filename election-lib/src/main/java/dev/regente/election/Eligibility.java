@@ -15,9 +15,9 @@ public record Eligibility(Verdict verdict, @Nullable String reason) {
     public enum Verdict {
         /** This node may be elected, and lead. */
         ELIGIBLE,
-        /** This node is not elected, and no leader hands over to it. If it leads already, it goes on. */
+        /** This node is not elected, and no leader transfers the leadership to it. If it leads already, it goes on. */
         NOT_ELIGIBLE,
-        /** This node is not elected. If it leads already, it gives up the lead at once, so that another node can take over. */
+        /** This node is not elected. If it leads already, it gives up the leadership at once, so that another node can take over. */
         MUST_NOT_LEAD
     }
 

@@ -34,7 +34,7 @@ final class Generation implements NodeLoop.Owner {
     NodeLoop loop;
     NodeStorage storage;
 
-    private @Nullable CandidateRegistration membership;
+    private @Nullable CandidateRegistration registration;
     private CheckThreads checkThreads;
     private @Nullable EligibilityWatch sharedCheck;
 
@@ -53,8 +53,8 @@ final class Generation implements NodeLoop.Owner {
             if (config.leaseStore() != null) {
                 // for a lease store, each generation is a new candidate
                 storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
-                membership = config.join(storage.identity());
-                config = config.numbered(membership.id());
+                registration = config.join(storage.identity());
+                config = config.numbered(registration.id());
             } else if (previous != null && config.data().isEmpty()) {
                 storage = previous.storage; // its votes are in memory
             } else {
@@ -144,12 +144,12 @@ final class Generation implements NodeLoop.Owner {
             loop.abandon();
         }
         closeStores();
-        if (membership != null) {
-            membership.leave();
+        if (registration != null) {
+            registration.leave();
         }
     }
 
-    /** Begins a graceful stop, which releases all leads. {@link Node#ended} follows. */
+    /** Begins a graceful stop, which releases all leaderships. {@link Node#ended} follows. */
     void stop() {
         boolean leads = runs.stream().anyMatch(run -> run.state.validLead() != null);
         loop.stop(() -> runs.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
@@ -158,8 +158,8 @@ final class Generation implements NodeLoop.Owner {
     // --- calls of the loop
 
     @Override
-    public @Nullable CandidateRegistration membership() {
-        return membership;
+    public @Nullable CandidateRegistration registration() {
+        return registration;
     }
 
     @Override

@@ -36,7 +36,7 @@ final class Node {
     private static final Log LOG = Log.of(Node.class);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** After this time in one callback, a node whose application has missed a change of the lead counts as dead. */
+    /** After this time in one callback, a node whose application has missed a change of the leadership counts as dead. */
     private static final long LOST_MILLIS = 60_000;
 
     private enum State {

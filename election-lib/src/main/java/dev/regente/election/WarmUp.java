@@ -48,7 +48,7 @@ final class WarmUp {
         }
     }
 
-    /** Runs each algorithm for about this long, and returns the number of leads. On a busy machine the caller does not wait for the end. */
+    /** Runs each algorithm for about this long, and returns the number of leaderships. On a busy machine the caller does not wait for the end. */
     static int runNow(Duration duration) {
         BEGUN.set(true);
         CompletableFuture<Void> over = new CompletableFuture<>();
@@ -63,7 +63,7 @@ final class WarmUp {
         return warmUp.leads.get();
     }
 
-    /** Isolates each leader, and reconnects it once there is another. Returns the number of leads so far. */
+    /** Isolates each leader, and reconnects it once there is another. Returns the number of leaderships so far. */
     int run(Algorithm algorithm) {
         List<Election> nodes = new ArrayList<>();
         BlockingQueue<Integer> elected = new LinkedBlockingQueue<>();

@@ -188,7 +188,7 @@ class MembersIT {
                 .doesNotContain(leader);
         running.remove(leader).close();
         awaitLeader();
-        assertThat(steps).anyMatch(step -> step.contains("hands the lead over first"));
+        assertThat(steps).anyMatch(step -> step.contains("transfers the leadership first"));
     }
 
     @Test

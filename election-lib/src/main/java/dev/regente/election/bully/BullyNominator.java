@@ -20,9 +20,9 @@ import java.util.TreeSet;
  * The Bully algorithm (H. Garcia-Molina, "Elections in a Distributed Computing System", IEEE Trans. Computers, 1982) as a
  * nominator: the highest live node campaigns, and tells lower ones not to.
  *
- * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a pre-check: a
+ * <p>Two things differ from the textbook, because a node that cannot win must not delay the others. First comes a pre-vote: a
  * node asks others to wait only if a majority would vote for it. And a higher node answers {@link Alive} ({@code OK} in
- * traces) only if its own pre-check has reached a majority, else {@link Cannot}; one that answered Alive and did not become active
+ * traces) only if its own pre-vote has reached a majority, else {@link Cannot}; one that answered Alive and did not become active
  * in time is skipped for a time that doubles.
  */
 public final class BullyNominator implements Nominator {
@@ -33,7 +33,7 @@ public final class BullyNominator implements Nominator {
     private enum Phase {
         /** Nothing to do. */
         IDLE,
-        /** Waiting for the pre-check of a majority. */
+        /** Waiting for the pre-vote of a majority. */
         CHECKING,
         /** Waiting for the answers of the higher nodes. */
         ASKING,
@@ -49,7 +49,7 @@ public final class BullyNominator implements Nominator {
     private final LocalNode node;
 
     private Phase phase = Phase.IDLE;
-    private final PreVoteRound preCheck;
+    private final PreVoteRound preVote;
     /** The higher nodes that have not answered yet. */
     private final TreeSet<NodeId> unanswered = new TreeSet<>();
     /** The higher node that campaigns. */
@@ -63,7 +63,7 @@ public final class BullyNominator implements Nominator {
     public BullyNominator(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
-        this.preCheck = new PreVoteRound(confirmation);
+        this.preVote = new PreVoteRound(confirmation);
         this.failedNominees = new FailedNominees(node);
     }
 
@@ -74,14 +74,14 @@ public final class BullyNominator implements Nominator {
         if (phase == Phase.IDLE && confirmation.whyIneligible() == null) {
             phase = Phase.CHECKING;
             node.startTimer(PRECHECK, node.deadlines().answerNanos());
-            preCheck.begin();
+            preVote.begin();
             askHigherNodes();
         }
     }
 
-    /** Asks the higher nodes whether they campaign, once a majority has agreed to the pre-check. */
+    /** Asks the higher nodes whether they campaign, once a majority has agreed to the pre-vote. */
     private void askHigherNodes() {
-        if (!preCheck.hasMajority()) {
+        if (!preVote.hasMajority()) {
             return;
         }
         TreeSet<NodeId> higher = new TreeSet<>();
@@ -101,7 +101,7 @@ public final class BullyNominator implements Nominator {
         }
         unanswered.addAll(higher);
         node.startTimer(ANSWER, node.deadlines().answerNanos());
-        higher.forEach(each -> node.send(each, new Election(preCheck.number())));
+        higher.forEach(each -> node.send(each, new Election(preVote.number())));
     }
 
     private void startCampaign() {
@@ -153,7 +153,7 @@ public final class BullyNominator implements Nominator {
     @Override
     public boolean received(NodeId from, int boot, Body body) {
         if (body instanceof PreCheckAnswer answer) {
-            if (phase == Phase.CHECKING && preCheck.count(from, answer)) {
+            if (phase == Phase.CHECKING && preVote.count(from, answer)) {
                 askHigherNodes();
             }
         } else if (body instanceof Election election) {
@@ -173,7 +173,7 @@ public final class BullyNominator implements Nominator {
     }
 
     private boolean isCurrentRound(int toBoot, long round) {
-        return round == preCheck.number() && toBoot == node.boot();
+        return round == preVote.number() && toBoot == node.boot();
     }
 
     private void waitFor(NodeId higher, long withinNanos) {
@@ -213,8 +213,8 @@ public final class BullyNominator implements Nominator {
     }
 
     private void answerAlive() {
-        long withinNanos = confirmation.ownPreCheckAnswer().barredNanos()
-                + node.deadlines().nomineeNanos();
+        long withinNanos =
+                confirmation.ownPreVoteAnswer().barredNanos() + node.deadlines().nomineeNanos();
         waitingNodes.forEach((each, asker) -> node.send(each, new Alive(asker.boot(), asker.round(), withinNanos)));
         waitingNodes.clear();
     }
@@ -230,7 +230,7 @@ public final class BullyNominator implements Nominator {
             case PRECHECK -> {
                 enterPhase(Phase.IDLE);
                 answerCannot("no-quorum");
-                preCheck.giveUp();
+                preVote.giveUp();
             }
             case ANSWER -> {
                 unanswered.forEach(failedNominees::add);
@@ -260,7 +260,7 @@ public final class BullyNominator implements Nominator {
 
     @Override
     public Explanation explain() {
-        return Explanation.of("bully", "phase", phase, "yes", preCheck.yesCount(), "needed", node.quorum())
+        return Explanation.of("bully", "phase", phase, "yes", preVote.yesCount(), "needed", node.quorum())
                 .with("waitingFor", awaited == null ? unanswered : awaited);
     }
 
@@ -272,7 +272,7 @@ public final class BullyNominator implements Nominator {
     @Override
     public void fields(StateFields state) {
         phase = state.constant("phase", phase);
-        preCheck.fields(state);
+        preVote.fields(state);
         state.nodes("asked", unanswered);
         awaited = state.node("stronger", awaited);
         state.byNode(

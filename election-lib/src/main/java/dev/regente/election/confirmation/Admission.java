@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * R13: decides whether this disk may vote. A node without a record cannot know what an earlier disk under its id has promised.
- * Such a node is mute: it follows, but neither promises nor acknowledges, until one of three things has happened: enough other
+ * R13: decides whether this disk may vote. A node without a record cannot know how an earlier disk under its id has voted.
+ * Such a node is non-voting: it follows, but neither votes nor acknowledges, until one of three things has happened: enough other
  * nodes to form a cluster are as new as it is; or all other voters say that they never knew another disk of this node; or an
  * operator has requested that this disk replaces the old one, which needs the record of every other voter whose disk was not
  * lost too.
  *
- * <p>A disk that returned from an older copy may lack promises in the same way. It replaces its own newer version without an
+ * <p>A disk that returned from an older copy may lack votes in the same way. It replaces its own newer version without an
  * operator, because nobody else can have that.
  */
 final class Admission {
@@ -33,11 +33,11 @@ final class Admission {
         /** This disk may vote from now on. Other nodes may have promised terms up to {@code promisedTerm}; 0 if none has. */
         void admitted(long promisedTerm);
 
-        /** Another disk has replaced that of this peer: promises and acknowledgements of the old one do not count any more. */
+        /** Another disk has replaced that of this peer: votes and acknowledgements of the old one do not count any more. */
         void diskReplaced(NodeId peer);
 
-        /** This peer has forgotten its promises and acknowledgements, which do not count any more. */
-        void promisesForgotten(NodeId peer);
+        /** This peer has forgotten its votes and acknowledgements, which do not count any more. */
+        void votesForgotten(NodeId peer);
 
         /** This disk has no vote any more until it is admitted again. */
         void lostVote();
@@ -77,7 +77,7 @@ final class Admission {
         this.listener = listener;
     }
 
-    /** Whether this node may promise and acknowledge. */
+    /** Whether this node may vote and acknowledge. */
     boolean admitted() {
         return voter.record().disk().admitted() || !node.enforces(Rule.MUTE_WHEN_NEW);
     }
@@ -87,11 +87,11 @@ final class Admission {
         return voter.record().disk().returned();
     }
 
-    private boolean isMute() {
+    private boolean isNonVoting() {
         return node.votes() && !admitted();
     }
 
-    /** Why this voter is mute, or null if it is not. */
+    /** Why this voter is non-voting, or null if it is not. */
     String whyMute() {
         NodeId shownBy = voter.record().conflicts().staleBy();
         if (shownBy != null) {
@@ -103,7 +103,7 @@ final class Admission {
             return "replaces a lost disk, and its peers list it as " + (node.votes() ? "the only voter" : "an observer")
                     + ": waits for a call of a member; if none comes, give the present members as its peers. A cluster of one node starts with an empty directory, without replace";
         }
-        if (!isMute()) {
+        if (!isNonVoting()) {
             return null;
         }
         if (isReturned()) {
@@ -161,13 +161,13 @@ final class Admission {
     /** Continues a replacement with the members that this node has just learned of. */
     void membersChanged() {
         // one of the two is set when an observer that replaces a disk, or returned from a copy, turns out to be a voter
-        if (isMute() && replacing != voter.record().disk().replacing()) {
+        if (isNonVoting() && replacing != voter.record().disk().replacing()) {
             replace(forced);
         }
     }
 
     private void scheduleRetry() {
-        if (isMute()) {
+        if (isNonVoting()) {
             node.startTimer(RETRY, node.settings().timeoutNanos());
         }
     }
@@ -190,7 +190,7 @@ final class Admission {
 
     /** Sends the first message to a peer. */
     void sendGreeting(NodeId peer) {
-        sendGreeting(peer, isMute() && !knowThisDisk.contains(peer));
+        sendGreeting(peer, isNonVoting() && !knowThisDisk.contains(peer));
     }
 
     /** Sends a greeting that asks for one. */
@@ -206,7 +206,7 @@ final class Admission {
     private void sendGreeting(NodeId peer, boolean wantsAnswer) {
         boolean follows = follower.isFollowing();
         long known = voter.record().disk().peers().identity(peer);
-        boolean isNew = (isMute() && !isReturned()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
+        boolean isNew = (isNonVoting() && !isReturned()) || (known != 0 && known == founders.getOrDefault(peer, 0L));
         node.send(
                 peer,
                 new Greeting(
@@ -220,7 +220,7 @@ final class Admission {
 
     /** Evaluates what the greeting of a peer says about this disk. */
     void handleGreeting(NodeId from, Greeting greeting) {
-        if (!isMute() || isReturned() || !node.otherVoters().contains(from) || greeting.knownIdentity() == 0) {
+        if (!isNonVoting() || isReturned() || !node.otherVoters().contains(from) || greeting.knownIdentity() == 0) {
             return;
         }
         if (greeting.knownIdentity() == node.identity()) {
@@ -242,7 +242,7 @@ final class Admission {
     private void admitIfKnown() {
         boolean canFormCluster = alsoNew.size() + 1 >= node.quorum() && !(replacing && awaitsMembers());
         boolean knownToAll = !replacing && knowThisDisk.containsAll(node.otherVoters());
-        if (isMute() && !isReturned() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
+        if (isNonVoting() && !isReturned() && knowAnotherDisk.isEmpty() && (canFormCluster || knownToAll)) {
             if (canFormCluster) {
                 alsoNew.forEach(each -> founders.put(each, peers.identity(each)));
             }
@@ -268,7 +268,7 @@ final class Admission {
             forced = force;
             return;
         }
-        if (!isMute()) {
+        if (!isNonVoting()) {
             if (!node.started()) {
                 node.explain("nothing-to-replace");
             }
@@ -320,14 +320,14 @@ final class Admission {
         if (answer.toBoot() != node.boot()) {
             return;
         }
-        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && !isMute()) {
+        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && !isNonVoting()) {
             returnedFromCopy(from);
         } else if (replacing) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
         }
     }
 
-    /** A peer knows of a newer record of this disk than it has: it must not vote until it knows what it has promised. */
+    /** A peer knows of a newer record of this disk than it has: it must not vote until it knows how it has voted. */
     private void returnedFromCopy(NodeId toldBy) {
         node.explain("returned-from-copy", "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.lostVote();
@@ -338,12 +338,12 @@ final class Admission {
     }
 
     private void replaceIfAccepted() {
-        if (!isMute() || awaitsMembers()) {
+        if (!isNonVoting() || awaitsMembers()) {
             return;
         }
         if (replacing && (knowsEveryTerm() || (forced && accepted.size() + 1 >= node.quorum()))) {
             replacing = false;
-            // nobody but this node can know what a node alone has promised
+            // nobody but this node can know how a node alone has voted
             long alone = isReturned() && accepted.isEmpty() ? voter.promisedTerm() + TermRecord.Disk.LEAP : 0;
             long highestPromise = accepted.values().stream().reduce(alone, Math::max);
             knowAnotherDisk.clear();
@@ -354,7 +354,7 @@ final class Admission {
     }
 
     /**
-     * Whether the received records contain every term in which a node has led or may still win. Each such term has the promises
+     * Whether the received records contain every term in which a node has led or may still win. Each such term has the votes
      * of a majority. If the disks of all voters that have not accepted are lost, one of that majority must be among those that
      * have. Nodes that keep nothing do not need this: they may issue the token of an earlier leader a second time.
      */
@@ -392,7 +392,7 @@ final class Admission {
             handleReturnedDisk(from, boot);
         }
         long lease = voter.record().leaseNanos();
-        // a record that returned from a copy lacks the newest promises, but they are not that many terms higher
+        // a record that returned from a copy lacks the newest votes, but they are not that many terms higher
         long promised = voter.promisedTerm() + (isReturned() ? TermRecord.Disk.LEAP : 0);
         outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
     }
@@ -402,15 +402,15 @@ final class Admission {
         if (peers.returned(from, boot)) {
             node.publish(new ElectionNotice.DiskReturned(from));
         }
-        listener.promisesForgotten(from);
+        listener.votesForgotten(from);
     }
 
-    /** Handles a promise that a peer has given to this node and does not know any more. */
-    void handleForgottenPromise(NodeId from, int boot, long term) {
+    /** Handles a vote that a peer has given to this node and does not know any more. */
+    void handleForgottenVote(NodeId from, int boot, long term) {
         if (node.enforces(Rule.PEERS_REMEMBER)) {
             node.explain("returned-disk", "of", from, "hadPromised", term);
             peers.addForgetful(from);
-            listener.promisesForgotten(from);
+            listener.votesForgotten(from);
             tellReturned(from, boot);
         }
     }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A campaign, in which a nominee, or a leader that needs a higher term (R12), collects the promises of a majority.
+ * A campaign, in which a nominee, or a leader that needs a higher term (R12), collects the votes of a majority.
  *
  * <p>While a barrier runs at this node, or at voters that reported one, the campaign waits for its end instead of failing: a
  * barrier is no refusal, only a delay.
@@ -28,7 +28,7 @@ final class Candidate {
     private final Voter voter;
 
     private long highestTerm;
-    /** The last leader's resignation, or null; sent with pre-checks and VOTEs. Null once there is a leader. */
+    /** The last leader's resignation, or null; sent with pre-votes and VOTEs. Null once there is a leader. */
     private Release release;
 
     /** The term of the campaign, 0 if none runs. */
@@ -76,7 +76,7 @@ final class Candidate {
      * Starts a campaign. If a barrier still protects another leader here, only starts a timer for its end, which calls this
      * method again.
      *
-     * @param leadTerm the last term that this node has won. The new term is above it, above this node's own promise, and above
+     * @param leadTerm the last term that this node has won. The new term is above it, above this node's own vote, and above
      *     all terms that were seen
      */
     void start(long leadTerm) {
@@ -93,7 +93,7 @@ final class Candidate {
         startedNanos = node.now();
         long seen = node.enforces(Rule.ABOVE_ALL_SEEN) ? highestTerm : 0;
         term = Math.max(Math.max(seen, leadTerm), voter.promisedTerm()) + 1;
-        voter.promiseSelf(term);
+        voter.voteForSelf(term);
         node.startTimer(DEADLINE, node.deadlines().campaignNanos());
         if (!node.enforces(Rule.OWN_PROMISE_FIRST)) {
             grantedBy.add(node.self());
@@ -105,8 +105,8 @@ final class Candidate {
         return waitingForBarrier;
     }
 
-    /** This node's own promise of the term is durable. Only now may other nodes learn of the term. */
-    void ownPromiseDurable(long promised) {
+    /** This node's own vote in the term is durable. Only now may other nodes learn of the term. */
+    void ownVoteDurable(long promised) {
         node.deadlines().voted(promised);
         if (term > 0 && term == promised && !votesRequested) {
             grantedBy.add(node.self());
@@ -161,7 +161,7 @@ final class Candidate {
         return grantedBy;
     }
 
-    /** R1: whether this node's own promise is durable. Votes that a retiring leader collected count only then. */
+    /** R1: whether this node's own vote is durable. Votes that a retiring leader collected count only then. */
     boolean canCountVotes() {
         return term > 0 && votesRequested;
     }
@@ -180,7 +180,7 @@ final class Candidate {
         if (refusal.barredNanos() > 0 && !refusedBy.contains(from)) {
             // the answer took a while to arrive, so waiting for the whole time from now on is never too short
             barredUntilNanos.put(from, node.now() + refusal.barredNanos());
-            // wait for barriers, but not for ever: a healthy leader renews them, and only a new pre-check shows that
+            // wait for barriers, but not for ever: a healthy leader renews them, and only a new pre-vote shows that
             long wanted = refusal.barredNanos() + node.deadlines().campaignNanos();
             long latest = startedNanos
                     + node.settings().barrierNanos()

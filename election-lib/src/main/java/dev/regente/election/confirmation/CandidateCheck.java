@@ -22,7 +22,7 @@ final class CandidateCheck {
         this.admission = admission;
     }
 
-    /** Why this voter is mute (R13), or null if it may vote or is not a voter. */
+    /** Why this voter is non-voting (R13), or null if it may vote or is not a voter. */
     String whyMute() {
         return admission.whyMute();
     }

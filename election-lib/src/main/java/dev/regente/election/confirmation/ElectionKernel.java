@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The election of one node at the levels {@code tokens} and {@code leased}. It follows a leader until it suspects it. Then its
- * {@link Nominator} finds the next candidate, which promises and acknowledgements of a majority confirm.
+ * {@link Nominator} finds the next candidate, which the votes and acknowledgements of a majority confirm.
  *
  * <p>This class receives the events and passes them to the parts that the description of the package names.
  */
@@ -41,8 +41,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     private final Admission admission;
     private final CandidateCheck eligibility;
     private final RoleChanges roles;
-    private final LeadershipTransfers handOffs;
-    private final MembershipHistoryCheck lineage;
+    private final LeadershipTransfers transfers;
+    private final MembershipHistoryCheck historyCheck;
     private final PeerMessages messages;
 
     private boolean closed;
@@ -63,9 +63,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         admission = new Admission(node, voter, outbox, peers, follower, new AdmissionListener());
         eligibility = new CandidateCheck(node, voter, admission);
         roles = new RoleChanges(node, voter, peers, follower, eligibility, algorithm);
-        handOffs = new LeadershipTransfers(node, voter, peers, roles);
-        lineage = new MembershipHistoryCheck(node, voter, peers, roles);
-        messages = new PeerMessages(node, voter, peers, admission, roles, handOffs, lineage);
+        transfers = new LeadershipTransfers(node, voter, peers, roles);
+        historyCheck = new MembershipHistoryCheck(node, voter, peers, roles);
+        messages = new PeerMessages(node, voter, peers, admission, roles, transfers, historyCheck);
     }
 
     private final class AdmissionListener implements Admission.Listener {
@@ -73,7 +73,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         public void admitted(long promisedTerm) {
             roles.observeTerm(promisedTerm);
             if (roles.maySeekLeader()) {
-                roles.preChecks.sendDelayedYes();
+                roles.preVotes.sendDelayedYes();
                 roles.startNomination();
             }
             roles.endStartGraceIfAllGreeted();
@@ -81,13 +81,13 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
         @Override
         public void diskReplaced(NodeId peer) {
-            roles.discardPromises(peer);
+            roles.discardVotes(peer);
             roles.nominator.diskReplaced(peer);
         }
 
         @Override
-        public void promisesForgotten(NodeId peer) {
-            roles.discardPromises(peer);
+        public void votesForgotten(NodeId peer) {
+            roles.discardVotes(peer);
         }
 
         @Override
@@ -123,7 +123,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return voter.record();
     }
 
-    /** Whether a write has failed. This node then promises nothing until it is restarted (R1). */
+    /** Whether a write has failed. This node then gives no vote until it is restarted (R1). */
     public boolean hasStorageFailed() {
         return voter.hasWriteFailed();
     }
@@ -133,7 +133,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return admission.admitted();
     }
 
-    /** Why this voter is mute (R13), or null if it may vote or is not a voter. */
+    /** Why this voter is non-voting (R13), or null if it may vote or is not a voter. */
     public String whyMute() {
         return node.started() ? admission.whyMute() : null;
     }
@@ -174,12 +174,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
 
     /** Whether this disk is stale, so that the node takes no part any more (R15). */
     public boolean isStale() {
-        return lineage.isStale();
+        return historyCheck.isStale();
     }
 
     /** Whether this peer or this node has another history (R15). Kernels beside the election must then not hear each other. */
     public boolean ignores(NodeId peer) {
-        return lineage.ignores(peer);
+        return historyCheck.ignores(peer);
     }
 
     /** Explains which node leads, or why none does, as this node sees it. */
@@ -187,7 +187,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (voter.hasWriteFailed()) {
             return Explanation.of("halted", "storage", "failed");
         }
-        if (roles.members.isRemoved() && !lineage.isStale()) {
+        if (roles.members.isRemoved() && !historyCheck.isStale()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
         }
         String mute = admission.whyMute();
@@ -277,7 +277,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case STARTED -> {
                 node.markStarted();
                 node.connectedPeers().forEach(messages::sendGreeting);
-                lineage.explainIfStale();
+                historyCheck.explainIfStale();
                 admission.start();
                 node.startTimer(Follower.START_GRACE, node.settings().timeoutNanos());
                 roles.endStartGraceIfAllGreeted();
@@ -285,7 +285,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case REPLACED -> node.publish(new ElectionNotice.ReplaceEnded(true, "takes the place of the lost disk"));
             case UP_TO_DATE -> node.publish(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
             case VOTES -> {
-                roles.candidate.ownPromiseDurable(step.term());
+                roles.candidate.ownVoteDurable(step.term());
                 roles.countVotes();
             }
             case OWN_ACK -> roles.handleAck(node.self(), step.term(), step.stampNanos());
@@ -307,18 +307,18 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void linkUp(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().add(peer);
-        lineage.forget(peer);
+        historyCheck.forget(peer);
         if (node.started()) {
             messages.sendGreeting(peer);
             roles.peerConnected();
         }
     }
 
-    /** A closed connection is only a hint: the pre-check starts early, but no barrier ends. */
+    /** A closed connection is only a hint: the pre-vote starts early, but no barrier ends. */
     @Override
     public void linkDown(NodeId peer, Host<ElectionMessage> host) {
         node.connectedPeers().remove(peer);
-        lineage.forget(peer);
+        historyCheck.forget(peer);
         if (peer.equals(follower.leader()) && follower.isFollowing()) {
             roles.suspectLeader("connection-closed");
         }
@@ -342,14 +342,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
                 eligibility.setSteppedDown(false);
                 roles.startNomination();
             }
-            case LeadershipTransfers.DRAIN -> handOffs.drainTimedOut();
+            case LeadershipTransfers.DRAIN -> transfers.drainTimedOut();
             case Leader.HEARTBEAT -> roles.sendHeartbeats();
             case Leader.AT_RISK -> roles.leader.warnOfLeadEnd();
             case Leader.LEAD_END -> roles.leadExpired();
             case Candidate.VOTE_AGAIN -> roles.continueCampaign();
             case Candidate.DEADLINE -> roles.campaignTimedOut();
-            case PreferredLeaderTakeover.HOLD_DOWN -> roles.principalReturn.holdDownEnded(eligibility.whyIneligible());
-            case PreferredLeaderTakeover.PROBE -> roles.principalReturn.probeEnded();
+            case PreferredLeaderTakeover.HOLD_DOWN -> roles.takeover.holdDownEnded(eligibility.whyIneligible());
+            case PreferredLeaderTakeover.PROBE -> roles.takeover.probeEnded();
             default -> roles.nominator.timerFired(timer);
         }
     }
@@ -359,11 +359,11 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     @Override
     public void asked(Ask ask, Host<ElectionMessage> host) {
         if (ask instanceof ElectionAsk.HandOff handOff) {
-            handOffs.handOffOnRequest(handOff.target());
+            transfers.handOffOnRequest(handOff.target());
         } else if (ask instanceof ElectionAsk.OfferHandOff) {
-            handOffs.offer();
+            transfers.offer();
         } else if (ask instanceof ElectionAsk.DeclineHandOff declined) {
-            handOffs.decline(declined.target(), declined.reason());
+            transfers.decline(declined.target(), declined.reason());
         } else if (ask instanceof ElectionAsk.StepDown stepDown) {
             eligibility.setSteppedDown(true);
             node.startTimer(STEP_DOWN_END, stepDown.forNanos());
@@ -386,13 +386,13 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             String refused = roles.members.change(change.members());
             node.publish(new ElectionNotice.ChangeEnded(refused == null ? "" : refused));
         } else if (ask instanceof ElectionAsk.TellMembers tell) {
-            if (node.started() && !lineage.isStale()) {
+            if (node.started() && !historyCheck.isStale()) {
                 roles.members.tell(tell.peer());
             }
         } else if (ask instanceof ElectionAsk.NewCluster) {
-            lineage.markRestored();
+            historyCheck.markRestored();
         } else if (ask instanceof ElectionAsk.Close) {
-            handOffs.close();
+            transfers.close();
             closed = true;
         } else {
             node.explain("ignored-request", "request", ask);
@@ -429,7 +429,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         } else if (!roster.member(peer.id()).equals(peer)) {
             node.update(peer);
             if (follower.isFollowing()) {
-                roles.principalReturn.restart();
+                roles.takeover.restart();
             }
         }
     }
@@ -452,9 +452,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         state.part("peers", peers::fields);
         state.part("admission", admission::fields);
         state.part("voter", voter::fields);
-        state.part("handOffs", handOffs::fields);
+        state.part("handOffs", transfers::fields);
         roles.fields(state);
-        lineage.fields(state);
+        historyCheck.fields(state);
         // saved only after a change, so that recorded runs keep their fingerprints
         if (state.optional("members", roles.members.hasState())) {
             state.part("members", roles.members::fields);

@@ -7,10 +7,10 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeMap;
 
 /**
- * Makes a node that takes the lead again and again, and soon loses it, wait longer each time. Every node records the leads that
- * it sees, and the current leader decides. So a principal that restarts, and forgets its leads, gains nothing.
+ * Makes a node that takes the leadership again and again, and soon loses it, wait longer each time. Every node records the leads that
+ * it sees, and the current leader decides. So a preferred leader that restarts, and forgets its leads, gains nothing.
  *
- * <p>A lead shorter than half the hold-down doubles the wait of its holder, up to sixteen-fold. A longer lead takes back one
+ * <p>A leadership shorter than half the hold-down doubles the wait of its holder, up to sixteen-fold. A longer lead takes back one
  * doubling, and so does a time of sixteen such waits without a brief lead.
  */
 final class FlapDamping {
@@ -64,7 +64,7 @@ final class FlapDamping {
         return remaining;
     }
 
-    /** How long a node must have followed before it may ask for the lead, by this node's policy. */
+    /** How long a node must have followed before it may ask for the leadership, by this node's policy. */
     private long holdDown() {
         PreemptionPolicy policy = node.settings().preemption();
         return policy.kind() == PreemptionPolicy.Kind.AFTER_STABLE
@@ -73,7 +73,7 @@ final class FlapDamping {
     }
 
     /**
-     * How much longer another node that asks for the lead has to wait, if this node leads.
+     * How much longer another node that asks for the leadership has to wait, if this node leads.
      *
      * @param followedNanos how long the other node has followed without a break
      * @param ledNanos how long this node has led

@@ -21,7 +21,7 @@ public final class Follower {
     private long term;
     /** Whether the leader is known only through other nodes. */
     private boolean hearsay;
-    /** Whether there is no leader, or it was silent, released its lead or closed its connection, and was not heard since. */
+    /** Whether there is no leader, or it was silent, released its leadership or closed its connection, and was not heard since. */
     private boolean suspected = true;
 
     private long lastHeardNanos;

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The lead of this node, from the win of a term to its activation (R3) and its end, and the lease (R4). A process has one lead
+ * The leadership of this node, from the win of a term to its activation (R3) and its end, and the lease (R4). A process has one lead
  * term: a newer win ends the older one for good, though a lease that was counted already may run out (R3, R12).
  */
 final class Leader {
@@ -43,9 +43,9 @@ final class Leader {
     private final TreeMap<NodeId, Long> acks = new TreeMap<>();
     /** Since when each voter has acknowledged without a gap as long as the timeout. */
     private final TreeMap<NodeId, Long> followingSince = new TreeMap<>();
-    /** The node that gets the lead once the application has finished its work, or null. */
+    /** The node that gets the leadership once the application has finished its work, or null. */
     private NodeId handOffTarget;
-    /** Voters that promised a higher term than this lead's and have not acknowledged since. */
+    /** Voters that voted in a higher term than this lead's and have not acknowledged since. */
     private final TreeSet<NodeId> votersInHigherTerm = new TreeSet<>();
     /** The term won before the lead term, and the voters that acknowledged it; used only if {@code ONE_LEAD_TERM} is off. */
     private long earlierTerm;
@@ -103,7 +103,7 @@ final class Leader {
 
     // ------------------------------------------------------------------ heartbeats
 
-    /** Starts the heartbeats of a term that a majority has promised. It becomes active once a majority acknowledges. */
+    /** Starts the heartbeats of a term that a majority has voted for. It becomes active once a majority acknowledges. */
     void win(long term, Release previousRelease) {
         if (!node.enforces(Rule.ONE_LEAD_TERM)) {
             earlierTerm = leadTerm;
@@ -212,7 +212,7 @@ final class Leader {
     // ------------------------------------------------------------------ the lease
 
     /**
-     * R4: extends the lead until one lease after the Q-th newest send stamp that voters have acknowledged; Q is the quorum.
+     * R4: extends the leadership until one lease after the Q-th newest send stamp that voters have acknowledged; Q is the quorum.
      *
      * @return whether the lead term became active
      */
@@ -242,7 +242,7 @@ final class Leader {
             activate(until);
             return true;
         }
-        // the application may have seen that the lease ran out; the timer that ends the lead is due
+        // the application may have seen that the lease ran out; the timer that ends the leadership is due
         boolean isOver = isExpired() && node.enforces(Rule.ENDED_LEAD_STAYS_ENDED);
         if (until - leadEndNanos > 0 && !isOver) {
             extend(until);
@@ -284,7 +284,7 @@ final class Leader {
         }
     }
 
-    /** R7: whether the lead has run out. It may have been extended since the timer fired. */
+    /** R7: whether the leadership has run out. It may have been extended since the timer fired. */
     boolean isExpired() {
         return holdsToken() && node.now() - leadEndNanos >= 0;
     }
@@ -299,7 +299,7 @@ final class Leader {
         return !votersInHigherTerm.isEmpty();
     }
 
-    /** Whether a majority could still acknowledge this term: a promise is never taken back. */
+    /** Whether a majority could still acknowledge this term: a vote is never taken back. */
     boolean canReachQuorum() {
         return node.otherVoters().size() + 1 - votersInHigherTerm.size() >= node.quorum();
     }
@@ -314,7 +314,7 @@ final class Leader {
 
     // ------------------------------------------------------------------ the end
 
-    /** Ends the lead, irrevocably for its term, and stops the heartbeats (R7, R8). */
+    /** Ends the leadership, irrevocably for its term, and stops the heartbeats (R7, R8). */
     void end(Reason reason) {
         ended = true;
         release = null;

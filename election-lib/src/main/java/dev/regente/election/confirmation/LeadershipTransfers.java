@@ -17,7 +17,7 @@ import dev.regente.election.protocol.Rule;
 import java.util.Locale;
 import java.util.TreeSet;
 
-/** R8: passes the lead from one node to another, and handles releases. The old lead ends before the new one begins. */
+/** R8: passes the leadership from one node to another, and handles releases. The old lead ends before the new one begins. */
 final class LeadershipTransfers {
     static final String DRAIN = "DRAIN";
     private static final int DRAIN_TIMEOUTS = 4;
@@ -41,7 +41,7 @@ final class LeadershipTransfers {
 
     // ------------------------------------------------------------------ the leader's side
 
-    /** Handles the request of a node of higher rank for the lead. */
+    /** Handles the request of a node of higher rank for the leadership. */
     void handleRequest(NodeId from, int boot, HandOffRequest request) {
         String why = whyRefused(from, request.term());
         if (why == null && node.enforces(Rule.DAMPED_RETURN)) {
@@ -56,7 +56,7 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Hands the lead to the best follower, unless there is none or the application is being asked already. */
+    /** Transfers the leadership to the best follower, unless there is none or the application is being asked already. */
     void offer() {
         NodeId target = bestFollower();
         if (target != null) {
@@ -112,7 +112,7 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Hands the lead to the requested node, or to the best follower if null, as the application has requested or allowed. */
+    /** Transfers the leadership to the requested node, or to the best follower if null, as the application has requested or allowed. */
     void handOffOnRequest(NodeId requested) {
         leader.setHandOffTarget(null);
         NodeId target = requested != null ? requested : bestFollower();
@@ -127,7 +127,7 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Declines the pending request for the lead, on behalf of the application. */
+    /** Declines the pending request for the leadership, on behalf of the application. */
     void decline(NodeId target, String reason) {
         if (target != null && target.equals(leader.handOffTarget())) {
             leader.setHandOffTarget(null);
@@ -136,14 +136,14 @@ final class LeadershipTransfers {
         }
     }
 
-    /** Declines the pending request for the lead, because the application did not answer in time. */
+    /** Declines the pending request for the leadership, because the application did not answer in time. */
     void drainTimedOut() {
         decline(leader.handOffTarget(), "the-application-did-not-answer");
     }
 
     /**
-     * Gives up the lead because this node closes. The best follower is told first, before the others learn of the end: it can
-     * campaign at once, without a pre-check.
+     * Gives up the leadership because this node closes. The best follower is told first, before the others learn of the end: it can
+     * campaign at once, without a pre-vote.
      */
     void close() {
         leader.setHandOffTarget(null);
@@ -174,7 +174,7 @@ final class LeadershipTransfers {
             roles.endLead(Reason.HANDED_OFF);
             roles.follower.startLeaderTimeout();
             Heir heir = sendHandOff(term, target);
-            // this node is a voter too, and its own barrier has ended with its lead
+            // this node is a voter too, and its own barrier has ended with its leadership
             roles.handleVote(target, heir.boot(), new Vote(heir.term(), new Release(node.self(), term)));
         } else {
             node.send(target, new HandOff(term, 0));
@@ -183,8 +183,8 @@ final class LeadershipTransfers {
     }
 
     /**
-     * Tells the heir to campaign, and at once asks the other voters to promise it the next term. So they write while the heir
-     * writes, and their answers are on the way when its VOTE leaves. It counts none of them before its own promise is durable
+     * Tells the heir to campaign, and at once asks the other voters to vote for it in the next term. So they write while the heir
+     * writes, and their answers are on the way when its VOTE leaves. It counts none of them before its own vote is durable
      * (R1).
      */
     private Heir sendHandOff(long term, NodeId successor) {
@@ -201,7 +201,7 @@ final class LeadershipTransfers {
 
     // ------------------------------------------------------------------ the other nodes' side
 
-    /** Campaigns at once, because the leader hands the lead to this node. */
+    /** Campaigns at once, because the leader transfers the leadership to this node. */
     void handleHandOff(NodeId from, HandOff handOff) {
         long term = handOff.term();
         Follower follower = roles.follower;
@@ -219,7 +219,7 @@ final class LeadershipTransfers {
         roles.observeTerm(handOff.nextTerm() - 1);
         roles.candidate.setRelease(new Release(from, term));
         follower.suspectLeader("handed-off");
-        roles.principalReturn.stop();
+        roles.takeover.stop();
         roles.nominator.stop();
         roles.campaign();
     }

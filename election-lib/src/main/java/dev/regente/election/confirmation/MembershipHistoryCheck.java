@@ -205,7 +205,7 @@ final class MembershipHistoryCheck {
     }
 
     /**
-     * Ends a lead that old disks support although later leaders have changed the members. It would never end by itself if the present
+     * Ends a leadership that old disks support although later leaders have changed the members. It would never end by itself if the present
      * leader is none of the members that this node knows, and so is not heard.
      */
     private void endLeadIfOvertaken(NodeId from, ElectionMessage message, @Nullable Configuration theirs) {

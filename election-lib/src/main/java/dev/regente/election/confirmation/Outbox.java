@@ -25,7 +25,7 @@ final class Outbox {
         REPLY,
         /** The process may send messages. */
         STARTED,
-        /** The candidate's own promise is durable: it may send VOTEs. */
+        /** The candidate's own vote is durable: it may send VOTEs. */
         VOTES,
         /** The leader acknowledges its own heartbeat. */
         OWN_ACK,

@@ -32,8 +32,8 @@ final class PeerMessages {
     private final Peers peers;
     private final Admission admission;
     private final RoleChanges roles;
-    private final LeadershipTransfers handOffs;
-    private final MembershipHistoryCheck lineage;
+    private final LeadershipTransfers transfers;
+    private final MembershipHistoryCheck historyCheck;
 
     PeerMessages(
             LocalNode node,
@@ -41,19 +41,19 @@ final class PeerMessages {
             Peers peers,
             Admission admission,
             RoleChanges roles,
-            LeadershipTransfers handOffs,
-            MembershipHistoryCheck lineage) {
+            LeadershipTransfers transfers,
+            MembershipHistoryCheck historyCheck) {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
         this.admission = admission;
         this.roles = roles;
-        this.handOffs = handOffs;
-        this.lineage = lineage;
+        this.transfers = transfers;
+        this.historyCheck = historyCheck;
     }
 
     void handle(NodeId from, ElectionMessage message) {
-        if (!lineage.accepts(from, message)) {
+        if (!historyCheck.accepts(from, message)) {
             return;
         }
         if (!node.started()) {
@@ -62,7 +62,7 @@ final class PeerMessages {
         }
         Body body = message.body();
         if (body instanceof NewMembers news) {
-            if (lineage.mayAdopt(from, message)) {
+            if (historyCheck.mayAdopt(from, message)) {
                 roles.changeMembers(news.members());
                 admission.membersChanged();
             }
@@ -94,9 +94,9 @@ final class PeerMessages {
         // a message proves the connection, even if it arrives before the event LinkUp
         node.connectedPeers().add(from);
         if (body instanceof Greeting greeting) {
-            // only the first greeting of a boot: a later one may have been overtaken by a promise
+            // only the first greeting of a boot: a later one may have been overtaken by a vote
             if (isNewBoot && greeting.promisedTerm() < roles.termPromisedBy(from)) {
-                admission.handleForgottenPromise(from, message.boot(), roles.termPromisedBy(from));
+                admission.handleForgottenVote(from, message.boot(), roles.termPromisedBy(from));
             }
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {
@@ -130,13 +130,13 @@ final class PeerMessages {
             voter.refuse(from, boot, vote, 0);
             return true;
         }
-        if (body instanceof PreCheck preCheck) {
-            roles.preChecks.answer(from, boot, preCheck, false);
+        if (body instanceof PreCheck preVote) {
+            roles.preVotes.answer(from, boot, preVote, false);
             return true;
         }
         if (body instanceof Resigned resigned && resigned.heir() != null) {
             // the heir may have older members too
-            handOffs.handleResigned(from, new Resigned(resigned.term(), null));
+            transfers.handleResigned(from, new Resigned(resigned.term(), null));
             return true;
         }
         return false;
@@ -146,14 +146,14 @@ final class PeerMessages {
         if (body instanceof Heartbeat beat) {
             handleHeartbeat(from, boot, beat);
         } else if (body instanceof HeartbeatAck ack) {
-            handOffs.setEligible(from, ack.mayLead());
+            transfers.setEligible(from, ack.mayLead());
             roles.handleAck(from, ack.term(), ack.stampNanos());
         } else if (body instanceof HeartbeatNack nack) {
             handleHeartbeatNack(from, nack);
-        } else if (body instanceof PreCheck preCheck) {
-            voter.applyRelease(preCheck.release());
-            roles.handleRelease(from, preCheck.release());
-            roles.preChecks.answer(from, boot, preCheck, roles.maySeekLeader() && admission.whyMute() == null);
+        } else if (body instanceof PreCheck preVote) {
+            voter.applyRelease(preVote.release());
+            roles.handleRelease(from, preVote.release());
+            roles.preVotes.answer(from, boot, preVote, roles.maySeekLeader() && admission.whyMute() == null);
         } else if (body instanceof Vote vote) {
             roles.handleVote(from, boot, vote);
         } else if (body instanceof VoteGranted granted) {
@@ -165,14 +165,14 @@ final class PeerMessages {
                 roles.campaignFailed("refused");
             }
         } else if (body instanceof HandOffRequest request) {
-            handOffs.handleRequest(from, boot, request);
+            transfers.handleRequest(from, boot, request);
         } else if (body instanceof HandOffDeclined declined) {
             node.explain("lead-not-given", "by", from, "reason", declined.reason());
-            roles.principalReturn.retryLater();
+            roles.takeover.retryLater();
         } else if (body instanceof HandOff handOff) {
-            handOffs.handleHandOff(from, handOff);
+            transfers.handleHandOff(from, handOff);
         } else if (body instanceof Resigned resigned) {
-            handOffs.handleResigned(from, resigned);
+            transfers.handleResigned(from, resigned);
         } else if (body instanceof ReplaceAccepted accepted) {
             admission.handleReplaceAccepted(from, accepted);
         } else if (body instanceof ReplaceRefused refused) {
@@ -185,7 +185,7 @@ final class PeerMessages {
     private void passToNominator(NodeId from, int boot, Body body) {
         if (body instanceof PreCheckAnswer answer) {
             roles.observeTerm(answer.promisedTerm());
-            if (roles.principalReturn.handleProbeAnswer(from, answer)) {
+            if (roles.takeover.handleProbeAnswer(from, answer)) {
                 return;
             }
             if (answer.toBoot() == node.boot()) {
@@ -201,7 +201,7 @@ final class PeerMessages {
 
     /** Sends the first message to a peer; a leader also sends a heartbeat. */
     void sendGreeting(NodeId peer) {
-        if (lineage.isStale()) {
+        if (historyCheck.isStale()) {
             return;
         }
         admission.sendGreeting(peer);
@@ -249,7 +249,7 @@ final class PeerMessages {
         }
     }
 
-    /** Handles a refused heartbeat: the voter has promised a higher term (R12), or has a barrier for another node. */
+    /** Handles a refused heartbeat: the voter has voted in a higher term (R12), or has a barrier for another node. */
     private void handleHeartbeatNack(NodeId from, HeartbeatNack nack) {
         Leader leader = roles.leader;
         if (nack.term() != leader.leadTerm() || !leader.isSendingHeartbeats()) {
@@ -259,7 +259,8 @@ final class PeerMessages {
         if (nack.barredNanos() > 0) {
             leader.scheduleHeartbeats(nack.barredNanos());
         } else if (nack.promisedTerm() >= leader.leadTerm()) {
-            // if equal, the voter promised this term to another node; after a restart that counts as an acknowledgement
+            // if equal, the voter voted in this term for another node; after a restart that counts as an
+            // acknowledgement
             roles.handleVoterInHigherTerm(from);
         }
     }

@@ -17,10 +17,10 @@ final class Peers {
     private final TreeMap<NodeId, Integer> boots = new TreeMap<>();
     /** When the last message of each peer arrived. */
     private final TreeMap<NodeId, Long> lastHeardNanos = new TreeMap<>();
-    /** The write that makes the identity of a peer durable. Its promises and acknowledgements count only after that. */
+    /** The write that makes the identity of a peer durable. Its votes and acknowledgements count only after that. */
     private final TreeMap<NodeId, Long> identityWrites = new TreeMap<>();
 
-    /** The peers that have forgotten a promise. Nothing of them is counted until they ask for what they lack. */
+    /** The peers that have forgotten a vote. Nothing of them is counted until they ask for what they lack. */
     private final TreeSet<NodeId> forgetful = new TreeSet<>();
     /** The boots in which peers have asked for what their disks lack, after these returned from older copies. */
     private final TreeMap<NodeId, Integer> returnedBoots = new TreeMap<>();
@@ -81,7 +81,7 @@ final class Peers {
         return known != null && known == message.identity() && message.boot() < boot(from);
     }
 
-    /** Counts nothing of this peer, which has forgotten a promise, until it asks for what it lacks. */
+    /** Counts nothing of this peer, which has forgotten a vote, until it asks for what it lacks. */
     void addForgetful(NodeId id) {
         forgetful.add(id);
     }
@@ -92,7 +92,7 @@ final class Peers {
         return !Integer.valueOf(boot).equals(returnedBoots.put(id, boot));
     }
 
-    /** Whether promises and acknowledgements of this node may be counted: it is a voter, and its identity is on disk (R13). */
+    /** Whether votes and acknowledgements of this node may be counted: it is a voter, and its identity is on disk (R13). */
     boolean isCountable(NodeId id) {
         return id.equals(node.self())
                 || (node.roster().votes(id)

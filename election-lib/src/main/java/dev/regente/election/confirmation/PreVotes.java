@@ -29,18 +29,18 @@ final class PreVotes {
         this.leader = leader;
     }
 
-    void answer(NodeId from, int boot, PreCheck preCheck, boolean wouldAgree) {
+    void answer(NodeId from, int boot, PreCheck preVote, boolean wouldAgree) {
         // a probe only tests the connection, so any answer will do
-        boolean probe = preCheck.round() < 0;
+        boolean probe = preVote.round() < 0;
         if (!wouldAgree && !probe) {
-            refused.put(from, new Asked(boot, preCheck.round()));
+            refused.put(from, new Asked(boot, preVote.round()));
             NodeId known = leader.isSendingHeartbeats() ? node.self() : follower.knownLeader();
             node.explain("pre-check-no", "to", from, "leader", known, "listening", follower.isInStartGrace());
         }
-        node.send(from, createAnswer(from, boot, preCheck.round(), wouldAgree && !probe));
+        node.send(from, createAnswer(from, boot, preVote.round(), wouldAgree && !probe));
     }
 
-    /** Creates an answer, with the leader that this node knows, its barrier and its promise. */
+    /** Creates an answer, with the leader that this node knows, its barrier and its vote. */
     PreCheckAnswer createAnswer(NodeId to, int boot, long round, boolean yes) {
         boolean leads = leader.isSendingHeartbeats();
         boolean follows = !leads && follower.isFollowing();

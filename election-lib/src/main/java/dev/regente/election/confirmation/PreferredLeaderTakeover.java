@@ -10,7 +10,7 @@ import dev.regente.election.protocol.PreemptionPolicy;
 import java.util.TreeSet;
 
 /**
- * The return of the principal: a node that outranks the leader asks it for the lead. It must be eligible and have followed for
+ * The return of the preferred leader: a node that outranks the leader asks it for the leadership. It must be eligible and have followed for
  * the hold-down, all the time with links in both directions to a majority that includes the leader. It never campaigns against
  * an active leader, and the leader may make it wait longer: see {@link FlapDamping}.
  */
@@ -23,7 +23,7 @@ final class PreferredLeaderTakeover {
 
     private long probeNumber;
     private final TreeSet<NodeId> answered = new TreeSet<>();
-    /** Whether the hold-down is over, so that this node asks for the lead after the next complete probe. */
+    /** Whether the hold-down is over, so that this node asks for the leadership after the next complete probe. */
     private boolean requestDue;
 
     PreferredLeaderTakeover(LocalNode node, Follower follower) {
@@ -59,13 +59,13 @@ final class PreferredLeaderTakeover {
         node.stopTimer(PROBE);
     }
 
-    /** Tests the links in both directions, by a pre-check to all voters. */
+    /** Tests the links in both directions, by a pre-vote to all voters. */
     private void sendProbe() {
         probeNumber++;
         answered.clear();
         answered.add(node.self());
         node.startTimer(PROBE, node.settings().timeoutNanos());
-        // negative rounds, so that no answer is mistaken for one to the nominator's pre-check
+        // negative rounds, so that no answer is mistaken for one to the nominator's pre-vote
         node.sendToVoters(new PreCheck(-probeNumber, null));
     }
 

@@ -185,7 +185,7 @@ final class Reconfiguration {
     Set<NodeId> awaited() {
         TreeSet<NodeId> missing = new TreeSet<>();
         int stored = 0;
-        // a leader that has promised a higher term (R12) is no longer in its own
+        // a leader that has voted in a higher term (R12) is no longer in its own
         if (ticket == 0 && voter.promisedTerm() == leader.leadTerm()) {
             stored++;
         } else {

@@ -18,7 +18,7 @@ import java.util.Locale;
 import java.util.function.Function;
 
 /**
- * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its lead. The state of
+ * Changes the role of this node: it follows, suspects its leader, campaigns, wins, leads, and gives up its leadership. The state of
  * each role is in {@link Follower}, {@link Candidate} and {@link Leader}, which do not know each other.
  */
 final class RoleChanges implements Nominator.Confirmation {
@@ -35,14 +35,14 @@ final class RoleChanges implements Nominator.Confirmation {
     final Candidate candidate;
     final Leader leader;
     final Reconfiguration members;
-    final PreVotes preChecks;
-    final PreferredLeaderTakeover principalReturn;
+    final PreVotes preVotes;
+    final PreferredLeaderTakeover takeover;
     final FlapDamping damping;
     final Nominator nominator;
 
     /** The highest term that the application has stored. This node must lead in a higher one. */
     private long termFloor;
-    /** The number of failed campaigns since a lead has lasted. */
+    /** The number of failed campaigns since a leadership has lasted. */
     private int failures;
 
     RoleChanges(
@@ -60,8 +60,8 @@ final class RoleChanges implements Nominator.Confirmation {
         this.candidate = new Candidate(node, voter);
         this.leader = new Leader(node, voter, peers);
         this.members = new Reconfiguration(node, voter, peers, leader, eligibility::requestGreeting);
-        this.preChecks = new PreVotes(node, voter, follower, leader);
-        this.principalReturn = new PreferredLeaderTakeover(node, follower);
+        this.preVotes = new PreVotes(node, voter, follower, leader);
+        this.takeover = new PreferredLeaderTakeover(node, follower);
         this.damping = new FlapDamping(node);
         this.nominator = algorithm.apply(this);
     }
@@ -73,13 +73,13 @@ final class RoleChanges implements Nominator.Confirmation {
         boolean isNewLeader = !follower.isFollowing(from, term);
         follower.follow(from, term);
         damping.recordLeader(from);
-        preChecks.clear();
+        preVotes.clear();
         if (isNewLeader) {
             follower.endStartGrace();
             node.stopTimer(Follower.START_GRACE);
             endCandidacy();
             leaderBecameActive();
-            principalReturn.restart();
+            takeover.restart();
         }
     }
 
@@ -90,14 +90,14 @@ final class RoleChanges implements Nominator.Confirmation {
         node.stopTimer(RETRY);
     }
 
-    /** Handles a new active leader, which may be this node. R11: the back-off is reset only after a lead has lasted. */
+    /** Handles a new active leader, which may be this node. R11: the back-off is reset only after a leadership has lasted. */
     private void leaderBecameActive() {
         candidate.setRelease(null);
         node.stopTimer(RETRY);
         node.startTimer(STABLE, 2 * node.settings().timeoutNanos());
     }
 
-    /** Resets the back-off and the deadlines, because the lead has lasted. */
+    /** Resets the back-off and the deadlines, because the leadership has lasted. */
     void resetBackOff() {
         failures = 0;
         node.deadlines().reset();
@@ -142,9 +142,9 @@ final class RoleChanges implements Nominator.Confirmation {
     void suspectLeader(String reason) {
         if (!leader.holdsToken()) {
             follower.suspectLeader(reason);
-            principalReturn.stop();
+            takeover.stop();
             node.stopTimer(STABLE);
-            preChecks.sendDelayedYes();
+            preVotes.sendDelayedYes();
             startNomination();
         }
     }
@@ -282,7 +282,7 @@ final class RoleChanges implements Nominator.Confirmation {
         node.host().startTimer(RETRY, shortest, shortest + node.settings().timeoutNanos());
     }
 
-    /** Counts the votes after a new promise, or after the identity of a voter became durable. */
+    /** Counts the votes after a new vote, or after the identity of a voter became durable. */
     void countVotes() {
         if (candidate.canCountVotes()
                 && candidate.grantedBy().stream().filter(peers::isCountable).count() >= node.quorum()) {
@@ -316,12 +316,12 @@ final class RoleChanges implements Nominator.Confirmation {
             // the new term was won in vain; the old token is valid until its lease runs out
             node.explain("renewal-failed", "token", leader.token());
         } else if (voter.promisedTerm() > leader.leadTerm()) {
-            // this node has promised itself the term that failed
+            // this node has voted for itself in the term that failed
             leader.addVoterInHigherTerm(node.self());
         }
     }
 
-    /** The highest term that this voter has promised to this node, as far as it still counts; 0 if none. */
+    /** The highest term in which this voter has voted for this node, as far as it still counts; 0 if none. */
     long termPromisedBy(NodeId voterId) {
         return Math.max(
                 candidate.grantedBy().contains(voterId) ? candidate.term() : 0,
@@ -329,14 +329,14 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /** R13: discards the vote and the acknowledgements of a peer that has lost its record of them. */
-    void discardPromises(NodeId peer) {
+    void discardVotes(NodeId peer) {
         candidate.discardVote(peer);
         leader.discardAcks(peer);
     }
 
     // ------------------------------------------------------------------ leading
 
-    /** Starts to lead in a term that a majority has promised. A majority must acknowledge it before it becomes active. */
+    /** Starts to lead in a term that a majority has voted for. A majority must acknowledge it before it becomes active. */
     private void won(long term) {
         node.startTimer(
                 Candidate.DEADLINE,
@@ -366,7 +366,7 @@ final class RoleChanges implements Nominator.Confirmation {
         node.stopTimer(Candidate.DEADLINE);
         follower.endStartGrace();
         leaderBecameActive();
-        principalReturn.stop();
+        takeover.stop();
         nominator.stop();
         follower.follow(node.self(), leader.leadTerm());
         damping.recordLeader(node.self());
@@ -403,12 +403,12 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     /**
-     * R12: steps down if too many voters have promised a higher term than the lead term, else renews it with the next
+     * R12: steps down if too many voters have voted in a higher term than the lead term, else renews it with the next
      * heartbeat.
      */
     void handleVoterInHigherTerm(NodeId voterId) {
         if (!node.enforces(Rule.RENEW_FOR_STRAGGLERS) || candidate.term() > 0) {
-            // while a renewal runs, the higher promise may belong to it
+            // while a renewal runs, the higher vote may belong to it
             return;
         }
         leader.addVoterInHigherTerm(voterId);
@@ -420,9 +420,9 @@ final class RoleChanges implements Nominator.Confirmation {
                 campaignFailed("superseded");
             }
         } else if (!leader.holdsToken() && !leader.canReachQuorumAmong(node.connectedPeers())) {
-            // the voters that granted the win have promised a higher term since, and no other voter can be reached to
+            // the voters that granted the win have voted in a higher term since, and no other voter can be reached to
             // acknowledge it. Waiting for the others would cost two timeouts and a lease. Like a renewal, the next term
-            // needs no pre-check
+            // needs no pre-vote
             node.explain("campaigns-above", "term", leader.leadTerm(), "promised", candidate.highestTerm());
             leader.end(Reason.QUORUM_LOST);
             campaign();
@@ -442,9 +442,9 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    // ------------------------------------------------------------------ the end of a lead
+    // ------------------------------------------------------------------ the end of a leadership
 
-    /** R7: ends a lead that has run out. It may have been extended since the timer fired. */
+    /** R7: ends a leadership that has run out. It may have been extended since the timer fired. */
     void leadExpired() {
         if (leader.isExpired() && !node.enforces(Rule.HEARTBEATS_STOP)) {
             leader.revoke(Reason.QUORUM_LOST);
@@ -454,7 +454,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** Ends the lead, or the won term, for good. */
+    /** Ends the leadership, or the won term, for good. */
     void endLead(Reason reason) {
         boolean led = leader.holdsToken();
         candidate.end();
@@ -465,12 +465,12 @@ final class RoleChanges implements Nominator.Confirmation {
         if (led) {
             follower.suspectLeader(reason.name().toLowerCase(Locale.ROOT).replace('_', '-'));
             if (reason != Reason.SUPERSEDED) {
-                preChecks.sendDelayedYes();
+                preVotes.sendDelayedYes();
             }
         }
     }
 
-    /** R8: gives up the lead, or the won term, and tells all nodes that its barriers have ended. */
+    /** R8: gives up the leadership, or the won term, and tells all nodes that its barriers have ended. */
     void resign(Reason reason) {
         candidate.end();
         nominator.stop();
@@ -480,7 +480,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
     }
 
-    /** R1: gives up the lead, because this node cannot promise anything any more. */
+    /** R1: gives up the leadership, because this node cannot vote any more. */
     void storageFailed() {
         if (leader.isSendingHeartbeats()) {
             endLeadAndNotify(Reason.STORAGE_FAILED);
@@ -518,12 +518,12 @@ final class RoleChanges implements Nominator.Confirmation {
     }
 
     @Override
-    public PreCheckAnswer ownPreCheckAnswer() {
-        return preChecks.createAnswer(node.self(), 0, 0, maySeekLeader());
+    public PreCheckAnswer ownPreVoteAnswer() {
+        return preVotes.createAnswer(node.self(), 0, 0, maySeekLeader());
     }
 
     @Override
-    public void sendPreChecks(long round) {
+    public void sendPreVotes(long round) {
         node.sendToVoters(new PreCheck(round, candidate.release()));
     }
 
@@ -546,13 +546,13 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Saves or restores the state. The names must not change: recorded runs contain them. */
     void fields(StateFields state) {
-        state.part("preChecks", preChecks::fields);
+        state.part("preChecks", preVotes::fields);
         state.part("watch", follower::startGraceFields);
         state.part("following", follower::fields);
         state.part("standing", this::candidateFields);
         state.part("candidacy", candidate::fields);
         state.part("tenure", leader::fields);
-        state.part("preempting", principalReturn::fields);
+        state.part("preempting", takeover::fields);
         state.part("damping", damping::fields);
         state.value("nominator", nominator, each -> StateFields.save(each.name(), each::fields), this::restored);
     }

@@ -8,10 +8,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A voter's durable promises, written as one record before any message that depends on them is sent.
+ * A voter's durable votes, written as one record before any message that depends on them is sent.
  *
- * @param promisedTerm the highest term promised, 0 if none
- * @param promisedTo the candidate that it was promised to; never cleared without raising the term
+ * @param promisedTerm the highest term of a vote or an acknowledgement, and so a promise to support no lower one; 0 if none
+ * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
  * @param ackedTerm the highest term in which a leader was acknowledged, or may be without a further write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared
  * @param leaseNanos the longest barrier, not lease, that this voter may have given and forgotten (rule R5)
@@ -42,7 +42,7 @@ public record TermRecord(
      * @param admitted whether this disk may vote
      * @param replacing whether it has asked to replace a lost disk, and was not admitted since
      * @param copy the last {@linkplain dev.regente.election.kernel.Restored#copy copy} that this record knows of
-     * @param returned whether the record may be older than what the node has promised, and was not admitted since. It then takes
+     * @param returned whether the record may be older than the last vote of the node, and was not admitted since. It then takes
      *     the place of its own newer version as if that were lost
      */
     public record Disk(
@@ -73,7 +73,7 @@ public record TermRecord(
             return new Disk(self, identity, boot, peers, admitted, true, copy, returned);
         }
 
-        /** Marks that this record may be older than what the node has promised. One that never voted only notes the copy. */
+        /** Marks that this record may be older than the last vote of the node. One that never voted only notes the copy. */
         Disk returned(long newCopy) {
             boolean voted = admitted || returned;
             int nextBoot = boot == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE - LEAP, (long) boot + LEAP);
@@ -85,7 +85,7 @@ public record TermRecord(
         }
     }
 
-    /** The record of a node that never promised anything. */
+    /** The record of a node that never voted. */
     static TermRecord empty(NodeId self, long identity) {
         return new TermRecord(
                 0,
@@ -127,7 +127,7 @@ public record TermRecord(
     }
 
     /**
-     * Adds the acknowledgement of a leader, which is a promise of its term too (R3).
+     * Adds the acknowledgement of a leader, which is a vote in its term too (R3).
      *
      * @param barrierNanos the longest barrier that can still be in force here
      */
@@ -135,12 +135,12 @@ public record TermRecord(
         return new TermRecord(term, leader, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
-    /** Adds the acknowledgement of a leader, but no promise: only if the rule {@code ACK_RAISES_PROMISE} is off. */
+    /** Adds the acknowledgement of a leader, but no vote: only if the rule {@code ACK_RAISES_PROMISE} is off. */
     TermRecord withAckOnly(long term, NodeId leader, long barrierNanos) {
         return new TermRecord(promisedTerm, promisedTo, term, leader, barrierNanos, disk, configuration, conflicts);
     }
 
-    /** Admits a new disk in the place of a lost one. It promises no term up to the highest that the others have promised. */
+    /** Admits a new disk in the place of a lost one. It votes in no term up to the highest that the others have promised. */
     TermRecord replacingLostDisk(long term, long barrierNanos) {
         // a disk that has replaced a lost one belongs to the cluster that has accepted it
         Conflicts kept = disk.returned ? conflicts : Conflicts.NONE;

@@ -18,7 +18,7 @@ import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Rule;
 
 /**
- * Enforces the rules for voters: the promise (R1), the barrier (R2, R3) and the quarantine (R5). They also bind this node's own
+ * Enforces the rules for voters: the vote (R1), the barrier (R2, R3) and the quarantine (R5). They also bind this node's own
  * campaigns.
  *
  * <p>The record in memory may be ahead of the one on disk. That only makes this voter more careful: a message that depends on a
@@ -30,8 +30,8 @@ final class Voter {
 
     private TermRecord record;
     /**
-     * The highest term in which a leader was acknowledged. It is lower than in the record while that contains a promise that
-     * was not acknowledged yet. After a restart the two cannot be told apart, and the promise counts as acknowledged.
+     * The highest term in which a leader was acknowledged. It is lower than in the record while that contains a vote that
+     * was not acknowledged yet. After a restart the two cannot be told apart, and the vote counts as acknowledged.
      */
     private long ackedTerm;
     /** If set, this voter helps only {@link #barrierLeader} until {@link #barrierUntilNanos}. */
@@ -44,7 +44,7 @@ final class Voter {
     private long barrierUntilNanos;
     /** The end of the quarantine. By then all barriers that an earlier process may have given have ended. */
     private long quarantineUntilNanos;
-    /** Whether a write has failed. Nothing may be promised or acknowledged any more then (R1). */
+    /** Whether a write has failed. No vote or acknowledgement may be given any more then (R1). */
     private boolean writeFailed;
 
     Voter(LocalNode node, Outbox outbox) {
@@ -76,7 +76,7 @@ final class Voter {
     }
 
     /**
-     * R5: starts as if a barrier ran, because an earlier process may have given one, unless it never promised anything. A voter
+     * R5: starts as if a barrier ran, because an earlier process may have given one, unless it never voted. A voter
      * without a disk cannot know that. If it is the only voter, its barriers protected no other node.
      */
     void start(TermRecord restored) {
@@ -137,7 +137,7 @@ final class Voter {
                 .with("remainingMillis", LocalNode.millis(barredNanos));
     }
 
-    /** R8: ends the barrier if the release has exactly its leader and term, and no higher term has been promised. */
+    /** R8: ends the barrier if the release has exactly its leader and term, and there is no vote in a higher term. */
     void applyRelease(Release release) {
         if (release == null
                 || !hasBarrier
@@ -160,9 +160,9 @@ final class Voter {
                 : node.settings().barrierNanos();
     }
 
-    // ------------------------------------------------------------------ promises
+    // ------------------------------------------------------------------ votes
 
-    /** R1 and R2: promises the term of another node's VOTE, or refuses. */
+    /** R1 and R2: votes in the term of another node's VOTE, or refuses. */
     void handleVote(NodeId from, int boot, Vote vote) {
         applyRelease(vote.release());
         long term = vote.term();
@@ -184,8 +184,8 @@ final class Voter {
         }
     }
 
-    /** R1: promises the term of this node's own campaign. Its VOTEs wait for that. */
-    void promiseSelf(long term) {
+    /** R1: votes in the term of this node's own campaign. Its VOTEs wait for that. */
+    void voteForSelf(long term) {
         promise(term, node.self(), Next.step(Kind.VOTES, term, 0));
     }
 
@@ -194,7 +194,7 @@ final class Voter {
                 term > promisedTerm() || !node.enforces(Rule.PROMISE_ONCE),
                 "promises-only-grow",
                 term + " after " + promisedTerm());
-        // the acknowledgement of the candidate's first heartbeat is written with the promise, which saves a second
+        // the acknowledgement of the candidate's first heartbeat is written with the vote, which saves a second
         // write. It may be on disk early, because no barrier for another node runs now (R3, R5)
         record = record.withAck(term, to, longestBarrierNanos());
         outbox.write(record, next);
@@ -241,7 +241,7 @@ final class Voter {
         return true;
     }
 
-    /** R3: acknowledges this node's own heartbeat. A leader is a voter too, and bound by its own promise and barrier. */
+    /** R3: acknowledges this node's own heartbeat. A leader is a voter too, and bound by its own vote and barrier. */
     void ackSelf(long term, long stampNanos) {
         if (writeFailed || term < promisedTerm() || barredNanos(node.self(), Rule.BARRIER_ON_ACK) > 0) {
             return;
@@ -274,7 +274,7 @@ final class Voter {
 
     // ------------------------------------------------------------------ the disk's identity (R13)
 
-    /** Admits this disk as a voter. That is durable before the first promise or acknowledgement leaves. */
+    /** Admits this disk as a voter. That is durable before the first vote or acknowledgement leaves. */
     void admit() {
         write(record.disk().admit());
     }

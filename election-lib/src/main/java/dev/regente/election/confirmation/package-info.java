@@ -1,15 +1,15 @@
 /**
- * Quorum confirmation: a nominee becomes leader only by durable promises of a majority, and at level {@code leased} stays
+ * Quorum confirmation: a nominee becomes leader only by durable votes of a majority, and at level {@code leased} stays
  * leader only while its lease runs. Rules R1 to R15 of {@code docs/internals/protocol/confirmation.md}. No clocks, threads or I/O.
  *
  * <p>{@link dev.regente.election.confirmation.ElectionKernel} receives the events, and {@link
  * dev.regente.election.confirmation.PeerMessages} the messages. Each role has its own state and does not know the others:
  *
  * <ul>
- *   <li>{@link dev.regente.election.confirmation.Voter}: promises and acknowledgements (R1, R2, R3, R5); the {@link
+ *   <li>{@link dev.regente.election.confirmation.Voter}: votes and acknowledgements (R1, R2, R3, R5); the {@link
  *       dev.regente.election.confirmation.Outbox} holds them back until they are durable;
  *   <li>{@link dev.regente.election.confirmation.Follower}: the known leader, and whether it is suspected;
- *   <li>{@link dev.regente.election.confirmation.Candidate}: a campaign for the promises of a majority (R1);
+ *   <li>{@link dev.regente.election.confirmation.Candidate}: a campaign for the votes of a majority (R1);
  *   <li>{@link dev.regente.election.confirmation.Leader}: how a won term becomes active, and the lease (R3, R4, R6).
  * </ul>
  *

@@ -4,7 +4,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * A daemon thread that nothing ends unnoticed: neither an exception nor an {@link Error} of its work, such as a full heap.
+ * A daemon thread that nothing ends unnoticed: neither an exception nor an {@link Error} of its work, such as an {@code OutOfMemoryError}.
  *
  * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to a handler. The handler may
  * fail too, mostly because there is still no memory; it is then called again until it returns. So it must be able to continue what

@@ -4,7 +4,7 @@ package dev.regente.election.loop;
  * Detects that the machine was suspended: its monotonic clock, which measures leases, may have stopped while other clocks
  * continued. Reads no clock itself. Not thread-safe.
  *
- * <p>A wall clock that is set forward looks the same and is treated the same: this can end a lead without need, but the opposite
+ * <p>A wall clock that is set forward looks the same and is treated the same: this can end a leadership without need, but the opposite
  * error would permit two leaders. A clock that is set back or corrected slowly is no gap. Linux corrects both clocks together;
  * Windows corrects only the wall clock, which then runs up to 50 % faster for minutes.
  */

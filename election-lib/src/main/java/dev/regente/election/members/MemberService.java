@@ -242,7 +242,7 @@ public final class MemberService {
     /** A leader does not remove itself: the next one does. */
     private MemberAnswer handOver() {
         host.ask(new ElectionAsk.OfferHandOff());
-        return new Wait(self + " leads, and hands the lead over first");
+        return new Wait(self + " leads, and transfers the leadership first");
     }
 
     private MemberAnswer move(Move move) {

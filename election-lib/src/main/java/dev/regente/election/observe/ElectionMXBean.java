@@ -32,7 +32,7 @@ public interface ElectionMXBean {
     /** Returns warnings about this configuration. */
     String[] getAdvice();
 
-    /** Hands off the lead to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
+    /** Transfers the leadership to a node, 0 for the best follower, and describes the result. Blocks for at most ten seconds. */
     String handOff(int target);
 
     /** Gives up the leadership, if this node has it, and is no candidate for this long. */

@@ -85,7 +85,7 @@ public final class JfrMetrics implements ElectionMetrics {
     @Description("A majority acknowledged a round of this leader")
     static final class LeadExtended extends NodeEvent {
         @Label("Slack")
-        @Description("What was left of the lead at that moment")
+        @Description("What was left of the lease at that moment")
         @Timespan(Timespan.NANOSECONDS)
         long slack;
     }

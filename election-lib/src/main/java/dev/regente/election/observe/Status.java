@@ -18,7 +18,7 @@ final class Status {
 
     private Status() {}
 
-    /** Returns the token of a lead; 0 at the level without tokens. */
+    /** Returns the token of a leadership; 0 at the level without tokens. */
     static long token(Lead lead) {
         return lead.hasToken() ? lead.token() : 0;
     }

@@ -4,7 +4,7 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
 
 /**
- * The threads of the JDK's HTTP server. An {@link Error}, such as a full heap, ends the one that accepts requests for good. Health
+ * The threads of the JDK's HTTP server. An {@link Error}, such as an {@code OutOfMemoryError}, ends the one that accepts requests for good. Health
  * checks then get no answer, so that a supervisor restarts the process; the log says why.
  */
 final class WatchedThreads extends ThreadGroup {

@@ -9,20 +9,20 @@ import java.util.List;
 public sealed interface ElectionAsk extends Ask {
 
     /**
-     * Hands the lead over. Answered by {@link ElectionNotice.HandOffEnded}. Also the consent to {@link
+     * Transfers the leadership. Answered by {@link ElectionNotice.HandOffEnded}. Also the consent to {@link
      * ElectionNotice.HandOffWanted}.
      *
      * @param target the next leader, or null for the best follower
      */
     record HandOff(NodeId target) implements ElectionAsk {}
 
-    /** Hands the lead to the best follower on behalf of an operator. An application that wants to be asked is asked first. */
+    /** Transfers the leadership to the best follower on behalf of an operator. An application that wants to be asked is asked first. */
     record OfferHandOff() implements ElectionAsk {}
 
     /** Declines {@link ElectionNotice.HandOffWanted}. */
     record DeclineHandOff(NodeId target, String reason) implements ElectionAsk {}
 
-    /** Gives up the lead, if this node has it, and does not campaign for this long. */
+    /** Gives up the leadership, if this node has it, and does not campaign for this long. */
     record StepDown(long forNanos, String reason) implements ElectionAsk {}
 
     /** Whether this node may be a candidate; it may at the start. A leader that becomes ineligible goes on leading. */
@@ -43,19 +43,19 @@ public sealed interface ElectionAsk extends Ask {
     record Learn(Roster.Member peer) implements ElectionAsk {}
 
     /**
-     * Reports that the monotonic clock of this node stood still for about this long, as in a suspended machine: a lead measured
+     * Reports that the monotonic clock of this node stood still for about this long, as in a suspended machine: a leadership measured
      * by it is over. Sent before any event that happened since.
      */
     record ClockGap(long nanos) implements ElectionAsk {}
 
-    /** Ends the lead with this token: the application saw its lease run out while the kernel was extending it. */
+    /** Ends the leadership with this token: the application saw its lease run out while the kernel was extending it. */
     record Expired(long token) implements ElectionAsk {}
 
     /**
      * Replaces the earlier disk of this node, which is lost for good, by this new one (rule R13). Answered by {@link
      * ElectionNotice.ReplaceEnded} once every other voter has sent its record.
      *
-     * @param force whether the records of a majority are enough; then a promise of the old disk that only the missing nodes
+     * @param force whether the records of a majority are enough; then a vote of the old disk that only the missing nodes
      *     know of may be broken
      */
     record Replace(boolean force) implements ElectionAsk {}
@@ -74,6 +74,6 @@ public sealed interface ElectionAsk extends Ask {
     /** Says, before the first message, that this node has begun a new cluster from a backup (rule R15). */
     record NewCluster() implements ElectionAsk {}
 
-    /** Ends this node's part in the election, and releases its lead. No further event follows. */
+    /** Ends this node's part in the election, and releases its leadership. No further event follows. */
     record Close() implements ElectionAsk {}
 }

@@ -157,11 +157,11 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /**
      * From a voter to the leader: it supports the leader in this term, and its record of that is durable.
      *
-     * @param mayLead whether the voter could take over the lead
+     * @param mayLead whether the voter could take over the leadership
      */
     public record HeartbeatAck(int toBoot, long term, long stampNanos, boolean mayLead) implements VoterAnswer {}
 
-    /** From a voter to the leader: it has promised a higher term (rule R12), or has a barrier for another node. */
+    /** From a voter to the leader: it has voted in a higher term (rule R12), or has a barrier for another node. */
     public record HeartbeatNack(int toBoot, long term, long promisedTerm, long barredNanos) implements VoterAnswer {}
 
     /** Asks whether the receiver would vote for the sender. Changes nothing at the receiver (rule R9). */
@@ -177,10 +177,10 @@ public record ElectionMessage(long identity, int boot, Body content) {
             int toBoot, long round, boolean yes, NodeId leader, long term, long barredNanos, long promisedTerm)
             implements Body {}
 
-    /** Asks for a vote, which is a durable promise of this term. Raft calls it RequestVote. */
+    /** Asks for a vote, which is a durable vote in this term. Raft calls it RequestVote. */
     public record Vote(long term, Release release) implements Body {}
 
-    /** Grants a vote: the promise is durable. */
+    /** Grants a vote, which is durable by then. */
     public record VoteGranted(int toBoot, long term) implements VoterAnswer {}
 
     /**
@@ -192,20 +192,20 @@ public record ElectionMessage(long identity, int boot, Body content) {
             implements VoterAnswer {}
 
     /**
-     * To the register: changes the row, if it is still the expected one, and reads it.
+     * To the lease store: changes the row, if it is still the expected one, and reads it.
      *
      * @param next the new row; null to read only
      */
     public record ChangeRow(long request, RegisterRow expected, RegisterRow next) implements Body {}
 
-    /** From the register: the row after a request; null if it could not answer. */
+    /** From the lease store: the row after a request; null if it could not answer. */
     public record RowAnswer(long request, RegisterRow row) implements Body {}
 
-    /** From the holder of the register's row to the other candidates, again and again. The answer repeats the stamp. */
+    /** From the holder of the lease store's row to the other candidates, again and again. The answer repeats the stamp. */
     public record HoldsRow(RegisterRow row, long stampNanos) implements Body {}
 
     /**
-     * From the holder of the register's row to the other candidates: it does not lead any more.
+     * From the holder of the lease store's row to the other candidates: it does not lead any more.
      *
      * @param row the row that it writes now
      * @param target the candidate that is to take the row, or null for any
@@ -213,7 +213,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record ReleasesRow(RegisterRow row, NodeId target) implements Body {}
 
     /**
-     * The first message between two candidates of a register.
+     * The first message between two candidates of a lease store.
      *
      * @param term the highest term that the sender has seen
      */
@@ -366,16 +366,16 @@ public record ElectionMessage(long identity, int boot, Body content) {
     /** Ring: the message with this number has arrived. */
     public record HopAck(int toBoot, long hop) implements Body {}
 
-    /** A node of higher rank asks the leader for the lead. */
+    /** A node of higher rank asks the leader for the leadership. */
     public record HandOffRequest(long term) implements Body {}
 
-    /** Declines a {@link HandOffRequest}: the leader keeps the lead. */
+    /** Declines a {@link HandOffRequest}: the leader keeps the leadership. */
     public record HandOffDeclined(int toBoot, long term, String reason) implements Body {}
 
     /**
-     * From a leader to its successor: the lead in this term is over for good, and the receiver is to campaign.
+     * From a leader to its successor: the leadership in this term is over for good, and the receiver is to campaign.
      *
-     * @param nextTerm the term that the other voters are asked to promise to the receiver
+     * @param nextTerm the term in which the other voters are asked to vote for the receiver
      */
     public record HandOff(long term, long nextTerm) implements Body {}
 
@@ -383,7 +383,7 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record ReplaceRequest() implements Body {}
 
     /**
-     * Accepts a new disk: its identity is durable, and promises and acknowledgements of the old one do not count any more.
+     * Accepts a new disk: its identity is durable, and votes and acknowledgements of the old one do not count any more.
      *
      * @param toIdentity the accepted disk. {@code toBoot} alone does not identify it: another new disk under the same id is in
      *     its first boot too
@@ -394,16 +394,16 @@ public record ElectionMessage(long identity, int boot, Body content) {
 
     /** Refuses a new disk. With the reason {@link #RETURNED} also sent unasked. */
     public record ReplaceRefused(int toBoot, String reason) implements Body {
-        /** The receiver has forgotten a promise or a boot: its disk was taken back to an older copy, and must not vote. */
+        /** The receiver has forgotten a vote or a boot: its disk was taken back to an older copy, and must not vote. */
         public static final String RETURNED = "the disk returned from an older copy";
     }
 
     /**
-     * The successor of a leader that gives up. The other voters promise it the next term at once, without waiting for its VOTE.
+     * The successor of a leader that gives up. The other voters vote for it in the next term at once, without waiting for its VOTE.
      *
      * @param node the successor
      * @param boot the boot of that node that the leader knows
-     * @param term the term that they may promise it
+     * @param term the term in which they may vote for it
      */
     public record Heir(NodeId node, int boot, long term) {}
 

@@ -34,21 +34,21 @@ public sealed interface ElectionNotice extends Notice {
      */
     record LeadUntil(long token, long untilNanos) implements ElectionNotice {}
 
-    /** A majority has been silent for a while. Unless it answers, the lead ends at this moment of the node's clock. */
+    /** A majority has been silent for a while. Unless it answers, the leadership ends at this moment of the node's clock. */
     record AtRisk(long token, long untilNanos) implements ElectionNotice {}
 
     /** This node does not lead any more. */
     record Revoked(long token, Reason reason) implements ElectionNotice {}
 
-    /** The reasons for the end of a lead. */
+    /** The reasons for the end of a leadership. */
     enum Reason {
-        /** No majority answered before the lead ran out. */
+        /** No majority answered before the leadership ran out. */
         QUORUM_LOST,
-        /** The lead was handed to another node. */
+        /** The leadership was transferred to another node. */
         HANDED_OFF,
-        /** The lead was given up on request. */
+        /** The leadership was given up on request. */
         STEPPED_DOWN,
-        /** A follower had promised a higher term; a new token follows at once. */
+        /** A follower had voted in a higher term; a new token follows at once. */
         RENEWED,
         /** The clocks of this node stood still for a while, so that the lease may be over. */
         CLOCK_GAP,
@@ -61,12 +61,12 @@ public sealed interface ElectionNotice extends Notice {
     }
 
     /**
-     * The target requests the lead, and the application wants to be asked first. It finishes its work and answers with {@link
+     * The target requests the leadership, and the application wants to be asked first. It finishes its work and answers with {@link
      * ElectionAsk.HandOff} or {@link ElectionAsk.DeclineHandOff}.
      */
     record HandOffWanted(NodeId target, long token) implements ElectionNotice {}
 
-    /** A hand-off that was requested on this node has ended: the lead was given up, or not. */
+    /** A leadership transfer that was requested on this node has ended: the leadership was given up, or not. */
     record HandOffEnded(NodeId target, boolean done, String reason) implements ElectionNotice {}
 
     /** The replacement of a lost disk has ended: it is durable, or was refused. */

@@ -10,7 +10,7 @@ import dev.regente.election.kernel.Roster;
  * @param roster the members of the cluster; equal on all nodes
  * @param safety the safety level; equal on all nodes
  * @param preemption what a node of higher rank does about a leader of lower rank
- * @param drains whether the application wants to be asked ({@link ElectionNotice.HandOffWanted}) before the lead is handed over
+ * @param drains whether the application wants to be asked ({@link ElectionNotice.HandOffWanted}) before the leadership is transferred
  * @param keepsNothing whether this node has no disk. Its identity is then negative, and only then: so it can replace earlier
  *     processes of its own, but never a disk
  */
@@ -78,7 +78,7 @@ public record ElectionSettings(
         return nanos % MILLI == 0 ? nanos / MILLI + " ms" : nanos + " ns";
     }
 
-    /** The {@linkplain Times#USUAL usual times}, sticky preemption, and hand-offs without the application's consent. */
+    /** The {@linkplain Times#USUAL usual times}, sticky preemption, and leadership transfers without the application's consent. */
     public static ElectionSettings of(NodeId self, Roster roster, SafetyLevel safety) {
         return new ElectionSettings(self, roster, safety, Times.USUAL, PreemptionPolicy.sticky(), false, false);
     }
@@ -102,7 +102,7 @@ public record ElectionSettings(
         return new ElectionSettings(self, roster, safety, times, policy, drains, keepsNothing);
     }
 
-    /** Returns these settings with or without the application's consent to hand-offs. */
+    /** Returns these settings with or without the application's consent to leadership transfers. */
     public ElectionSettings withDraining(boolean asksFirst) {
         return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing);
     }

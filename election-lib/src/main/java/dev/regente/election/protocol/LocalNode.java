@@ -97,7 +97,7 @@ public final class LocalNode {
         stored = configuration;
     }
 
-    /** Adds a member, or updates it: a register has no configured candidates. The size of a majority stays the same. */
+    /** Adds a member, or updates it: a lease store has no configured candidates. The size of a majority stays the same. */
     public void join(Roster.Member member) {
         if (roster.contains(member.id())) {
             update(member);

@@ -5,7 +5,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Finds the node that should try to lead next. It may be wrong at any time: that is safe, because only durable promises of a
+ * Finds the node that should try to lead next. It may be wrong at any time: that is safe, because only durable votes of a
  * majority make a leader. Called on the kernel's thread, during an event.
  */
 public interface Nominator {
@@ -73,11 +73,11 @@ public interface Nominator {
             return 0;
         }
 
-        /** This node's answer to its own pre-check. */
-        ElectionMessage.PreCheckAnswer ownPreCheckAnswer();
+        /** This node's answer to its own pre-vote. */
+        ElectionMessage.PreCheckAnswer ownPreVoteAnswer();
 
-        /** Sends a pre-check to all other voters, with the last leader's release if there is one. */
-        void sendPreChecks(long round);
+        /** Sends a pre-vote to all other voters, with the last leader's release if there is one. */
+        void sendPreVotes(long round);
 
         /** Records a term that exists somewhere in the cluster. The next campaign uses a higher one. */
         void observeTerm(long term);

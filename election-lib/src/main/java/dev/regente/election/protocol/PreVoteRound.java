@@ -18,7 +18,7 @@ public final class PreVoteRound {
 
     private long namedTerm;
 
-    /** Creates the pre-checks of one nominator. */
+    /** Creates the pre-votes of one nominator. */
     public PreVoteRound(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
@@ -31,7 +31,7 @@ public final class PreVoteRound {
         yes.add(node.self());
         namedLeader = null;
         namedTerm = 0;
-        confirmation.sendPreChecks(round);
+        confirmation.sendPreVotes(round);
     }
 
     /** The number of the newest round, 0 before the first. */

@@ -17,9 +17,9 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
     public enum Kind {
         /** The node does nothing: a healthy leader stays. */
         STICKY,
-        /** The node asks for the lead once it has been a stable follower for the hold-down. */
+        /** The node asks for the leadership once it has been a stable follower for the hold-down. */
         AFTER_STABLE,
-        /** The node takes the lead only on request. */
+        /** The node takes the leadership only on request. */
         MANUAL
     }
 
@@ -30,7 +30,7 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
         }
         if (holdDownNanos > MAX_DAYS * DAY_NANOS) {
             throw new IllegalArgumentException("the hold-down must be at most " + MAX_DAYS + " days, not "
-                    + holdDownNanos / DAY_NANOS + ": manual and sticky never ask for the lead");
+                    + holdDownNanos / DAY_NANOS + ": manual and sticky never ask for the leadership");
         }
     }
 
@@ -39,12 +39,12 @@ public record PreemptionPolicy(Kind kind, long holdDownNanos) {
         return new PreemptionPolicy(Kind.STICKY, 0);
     }
 
-    /** The policy {@link Kind#AFTER_STABLE}: the node asks for the lead after this long as a stable follower. */
+    /** The policy {@link Kind#AFTER_STABLE}: the node asks for the leadership after this long as a stable follower. */
     public static PreemptionPolicy afterStable(long holdDownNanos) {
         return new PreemptionPolicy(Kind.AFTER_STABLE, holdDownNanos);
     }
 
-    /** The policy {@link Kind#MANUAL}: the node takes the lead only on request. */
+    /** The policy {@link Kind#MANUAL}: the node takes the leadership only on request. */
     public static PreemptionPolicy manual() {
         return new PreemptionPolicy(Kind.MANUAL, 0);
     }

@@ -4,7 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 
 /**
- * The row of a register: a place outside the cluster, such as a database, that changes a row only if it is still the expected one.
+ * The row of a lease store: a place outside the cluster, such as a database, that changes a row only if it is still the expected one.
  * No two rows of an election are equal: a process gives each row that it writes a version of its own.
  *
  * @param term the token of the holder, or of the last one

@@ -5,18 +5,18 @@ package dev.regente.election.protocol;
  * breaks without them. The public API has no such switch.
  */
 public enum Rule {
-    /** R1: a candidate's own promise is durable before its first VOTE leaves, and before any vote counts. */
+    /** R1: a candidate's own vote is durable before its first VOTE leaves, and before any vote counts. */
     OWN_PROMISE_FIRST(1),
     /**
-     * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own promise. The answers to
-     * a pre-check contain promises, so this also hides the loss of the candidate's own one.
+     * R1: the term of a campaign is above all terms that were seen, not only above the candidate's own vote. The answers to
+     * a pre-vote contain votes, so this also hides the loss of the candidate's own one.
      */
     ABOVE_ALL_SEEN(1),
-    /** R1: a voter promises each term to one candidate only: {@code promisedTo} is never cleared within a term. */
+    /** R1: a voter gives its vote in each term to one candidate only: {@code promisedTo} is never cleared within a term. */
     PROMISE_ONCE(1),
-    /** R1: a grant leaves only after the promise is durable. */
+    /** R1: a grant leaves only after the vote is durable. */
     PROMISE_DURABLE(1),
-    /** R1: after a failed write nothing is promised any more, because a repeated write may only seem to succeed. */
+    /** R1: after a failed write no vote is given any more, because a repeated write may only seem to succeed. */
     SILENT_AFTER_WRITE_ERROR(1),
     /** R2: no grant while a barrier for another node runs. */
     BARRIER_ON_VOTE(2),
@@ -24,7 +24,7 @@ public enum Rule {
     BARRIER_ON_ACK(3),
     /** R3: a winner acts only after a majority acknowledged a heartbeat of the term. */
     ACKS_BEFORE_ACTIVE(3),
-    /** R3: the first acknowledgement of a term counts as a promise of it. */
+    /** R3: the first acknowledgement of a term counts as a vote in it. */
     ACK_RAISES_PROMISE(3),
     /** R3: a voter acknowledges one leader in each term. */
     ONE_ACKED_LEADER(3),
@@ -42,31 +42,31 @@ public enum Rule {
     COMPUTED_ANSWER(6),
     /** R7: a leader without a majority stops its heartbeats: if it can send but not receive, it must not prevent elections. */
     HEARTBEATS_STOP(7),
-    /** R7: the application is warned while the lead still runs. */
+    /** R7: the application is warned while the leadership still runs. */
     EARLY_WARNING(7),
-    /** R8: the lead is over before the hand-off is sent. */
+    /** R8: the leadership is over before HANDOFF is sent. */
     END_LEASE_BEFORE_HANDOFF(8),
     /** R8: a release frees only the barrier of exactly its own leader and term. */
     RELEASE_EXACT_TERM(8),
-    /** R8: late acknowledgements never revive a lead that was given up, or whose lease has run out. */
+    /** R8: late acknowledgements never revive a leadership that was given up, or whose lease has run out. */
     ENDED_LEAD_STAYS_ENDED(8),
     /** R9: a node campaigns only after a majority has said that it would vote for it. */
     PRE_CHECK(9),
     /** R10: a voter does not refuse a candidate because of its rank. */
     PRIORITY_IS_NO_VETO(10),
-    /** R10: a principal that took the lead and did not keep it waits longer before the next time. */
+    /** R10: a preferred leader that took the leadership and did not keep it waits longer before the next time. */
     DAMPED_RETURN(10),
-    /** R11: the back-off is reset only after a lead has lasted, not after a term was won. */
+    /** R11: the back-off is reset only after a leadership has lasted, not after a term was won. */
     STABLE_BEFORE_RESET(11),
-    /** R12: a leader moves to a higher term if followers have promised one, instead of losing them. */
+    /** R12: a leader moves to a higher term if followers have voted in one, instead of losing them. */
     RENEW_FOR_STRAGGLERS(12),
     /** R13: a node with a known id but another disk is not accepted as the same node. */
     KNOWN_IDENTITY(13),
     /** R13: a node without a record does not vote until it is known that no earlier disk has voted under its id. */
     MUTE_WHEN_NEW(13),
-    /** R13: a node whose disk returned from a copy does not vote until all other voters have said what they promised. */
+    /** R13: a node whose disk returned from a copy does not vote until all other voters have said how they voted. */
     MUTE_WHEN_RETURNED(13),
-    /** R13: a node that knows a newer promise of a peer than the peer itself counts no vote of it, and tells it. */
+    /** R13: a node that knows a newer vote of a peer than the peer itself counts no vote of it, and tells it. */
     PEERS_REMEMBER(13),
     /** R14: a change adds or removes one voter at most, so that each old majority shares a voter with each new one. */
     ONE_VOTER_AT_A_TIME(14),
@@ -74,7 +74,7 @@ public enum Rule {
     MEMBERS_STORED_BEFORE_CHANGE(14),
     /** R14: a new leader gives the members its own term. */
     MEMBERS_TAKE_TERM(14),
-    /** R14: a voter promises no term to a candidate that has older members. */
+    /** R14: a voter gives no vote to a candidate that has older members. */
     NO_VOTE_FOR_OLDER_MEMBERS(14),
     /** R15: nobody adopts members that cannot descend from its own, and a node whose disk has forgotten a change stops. */
     MEMBERS_DESCEND(15);

@@ -29,13 +29,13 @@ public final class RandomNominator implements Nominator {
     private final LocalNode node;
 
     private Phase phase = Phase.IDLE;
-    private final PreVoteRound preCheck;
+    private final PreVoteRound preVote;
 
     /** Creates the nominator of one node. */
     public RandomNominator(Confirmation confirmation) {
         this.confirmation = confirmation;
         this.node = confirmation.node();
-        this.preCheck = new PreVoteRound(confirmation);
+        this.preVote = new PreVoteRound(confirmation);
     }
 
     @Override
@@ -48,7 +48,7 @@ public final class RandomNominator implements Nominator {
     }
 
     private void campaignIfAgreed() {
-        if (preCheck.hasMajority()) {
+        if (preVote.hasMajority()) {
             enterPhase(Phase.STANDING);
             confirmation.campaign();
         }
@@ -59,7 +59,7 @@ public final class RandomNominator implements Nominator {
         if (!(body instanceof PreCheckAnswer answer)) {
             return false;
         }
-        if (phase == Phase.CHECKING && preCheck.count(from, answer)) {
+        if (phase == Phase.CHECKING && preVote.count(from, answer)) {
             campaignIfAgreed();
         }
         return true;
@@ -70,11 +70,11 @@ public final class RandomNominator implements Nominator {
         if (timer.equals(SLOT)) {
             enterPhase(Phase.CHECKING);
             node.startTimer(PRECHECK, node.deadlines().answerNanos());
-            preCheck.begin();
+            preVote.begin();
             campaignIfAgreed();
         } else if (timer.equals(PRECHECK)) {
             enterPhase(Phase.IDLE);
-            preCheck.giveUp();
+            preVote.giveUp();
         } else {
             return false;
         }
@@ -99,7 +99,7 @@ public final class RandomNominator implements Nominator {
 
     @Override
     public Explanation explain() {
-        return Explanation.of("random", "phase", phase, "yes", preCheck.yesCount(), "needed", node.quorum());
+        return Explanation.of("random", "phase", phase, "yes", preVote.yesCount(), "needed", node.quorum());
     }
 
     @Override
@@ -110,6 +110,6 @@ public final class RandomNominator implements Nominator {
     @Override
     public void fields(StateFields state) {
         phase = state.constant("phase", phase);
-        preCheck.fields(state);
+        preVote.fields(state);
     }
 }

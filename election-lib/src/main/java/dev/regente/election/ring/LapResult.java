@@ -65,7 +65,7 @@ final class LapResult {
     }
 
     /**
-     * Whether a better node may campaign by itself: it said no to the lap, or was too slow for it, and has said yes to a pre-check
+     * Whether a better node may campaign by itself: it said no to the lap, or was too slow for it, and has said yes to a pre-vote
      * since. Two campaigns at a time can take the votes from each other.
      */
     boolean hasBetterCandidate(LapEntry best, Predicate<NodeId> agreesNow) {

@@ -52,7 +52,7 @@ public final class RingNominator implements Nominator {
 
     private Phase phase = Phase.IDLE;
     /** Each lap has a round of direct questions to all voters, with the same number. */
-    private final PreVoteRound preCheck;
+    private final PreVoteRound preVote;
     /** The voters that have answered a direct question: their links work in both directions. */
     private final TreeSet<NodeId> answeredBy = new TreeSet<>();
     /** Whether the lap of this node has returned. */
@@ -67,7 +67,7 @@ public final class RingNominator implements Nominator {
         this.failedNominees = new FailedNominees(node);
         this.forwarder = new LapForwarder(node, this::handleReturnedLap);
         this.lapResult = new LapResult(node, failedNominees);
-        this.preCheck = new PreVoteRound(confirmation);
+        this.preVote = new PreVoteRound(confirmation);
     }
 
     private long timeoutNanos() {
@@ -95,16 +95,16 @@ public final class RingNominator implements Nominator {
         lapResult.clear();
         answeredBy.clear();
         node.startTimer(LAP, lapNanos());
-        preCheck.begin();
+        preVote.begin();
         forwarder.forward(new Nominate(ownLap(), 0, 2 * voters(), lapNanos(), List.of(ownEntry())));
     }
 
     private LapId ownLap() {
-        return new LapId(node.self(), node.boot(), preCheck.number());
+        return new LapId(node.self(), node.boot(), preVote.number());
     }
 
     private LapEntry ownEntry() {
-        PreCheckAnswer answer = confirmation.ownPreCheckAnswer();
+        PreCheckAnswer answer = confirmation.ownPreVoteAnswer();
         return new LapEntry(
                 node.self(),
                 node.roster().member(node.self()).priority(),
@@ -124,8 +124,7 @@ public final class RingNominator implements Nominator {
         lapReturned = true;
         for (LapEntry entry : own.entries()) {
             lapResult.add(entry);
-            preCheck.count(
-                    entry.node(), entry.yes() && node.roster().votes(entry.node()), entry.leader(), entry.term());
+            preVote.count(entry.node(), entry.yes() && node.roster().votes(entry.node()), entry.leader(), entry.term());
         }
         // wait a little for pending answers, and for a no that becomes a yes
         node.startTimer(LAP, timeoutNanos() / 2);
@@ -135,8 +134,8 @@ public final class RingNominator implements Nominator {
     /** Nominates the best node that can win, if a majority agrees (rule R9). Otherwise gives up, if this is the {@code last} attempt. */
     private void decide(boolean last) {
         lapResult.add(ownEntry());
-        LapEntry best = preCheck.hasMajority() ? lapResult.best() : null;
-        if (best != null && !last && lapResult.hasBetterCandidate(best, preCheck::hasYesFrom)) {
+        LapEntry best = preVote.hasMajority() ? lapResult.best() : null;
+        if (best != null && !last && lapResult.hasBetterCandidate(best, preVote::hasYesFrom)) {
             // a better node still followed the leader when the lap passed, or was silent for a moment. It has answered
             // since, and campaigns by itself
             return;
@@ -145,7 +144,7 @@ public final class RingNominator implements Nominator {
             nominate(best.node());
         } else if (last) {
             enterPhase(Phase.IDLE);
-            preCheck.giveUp();
+            preVote.giveUp();
         }
     }
 
@@ -219,11 +218,11 @@ public final class RingNominator implements Nominator {
                 forwarder.acknowledged(ack.hop());
             }
         } else if (body instanceof PreCheckAnswer answer) {
-            if (phase == Phase.LAP && preCheck.count(from, answer)) {
+            if (phase == Phase.LAP && preVote.count(from, answer)) {
                 handleDirectAnswer(from);
             }
         } else if (body instanceof Cannot cannot) {
-            boolean mine = cannot.toBoot() == node.boot() && cannot.round() == preCheck.number();
+            boolean mine = cannot.toBoot() == node.boot() && cannot.round() == preVote.number();
             if (mine && phase == Phase.WAITING && from.equals(nominee)) {
                 failedNominees.add(from);
                 restart();
@@ -242,7 +241,7 @@ public final class RingNominator implements Nominator {
             return;
         }
         LapEntry own = ownEntry();
-        if (preCheck.hasMajority() && lapResult.canWin(own) && lapResult.isBestConnected()) {
+        if (preVote.hasMajority() && lapResult.canWin(own) && lapResult.isBestConnected()) {
             // the lap cannot change the result any more
             lapResult.add(own);
             nominate(node.self());
@@ -333,7 +332,7 @@ public final class RingNominator implements Nominator {
         switch (timer) {
             case LAP -> {
                 if (!lapReturned) {
-                    node.explain("lap-lost", "seq", preCheck.number());
+                    node.explain("lap-lost", "seq", preVote.number());
                 }
                 decide(true);
             }
@@ -366,8 +365,8 @@ public final class RingNominator implements Nominator {
 
     @Override
     public Explanation explain() {
-        return Explanation.of("ring", "phase", phase, "lap", preCheck.number(), "visited", lapResult.visited())
-                .with("yes", preCheck.yesCount())
+        return Explanation.of("ring", "phase", phase, "lap", preVote.number(), "visited", lapResult.visited())
+                .with("yes", preVote.yesCount())
                 .with("needed", node.quorum())
                 .with("links", answeredBy)
                 .with("waitingFor", nominee == null ? "nobody" : nominee);
@@ -381,7 +380,7 @@ public final class RingNominator implements Nominator {
     @Override
     public void fields(StateFields state) {
         phase = state.constant("phase", phase);
-        preCheck.fields(state);
+        preVote.fields(state);
         state.nodes("answered", answeredBy);
         lapReturned = state.flag("back", lapReturned);
         nominee = state.node("nominee", nominee);

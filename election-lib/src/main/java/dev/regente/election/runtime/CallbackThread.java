@@ -238,7 +238,7 @@ public final class CallbackThread {
     }
 
     private void failed(Throwable e) {
-        // the next callbacks must not wait for memory for the log: one of them may say that a lead has ended
+        // the next callbacks must not wait for memory for the log: one of them may say that a leadership has ended
         if (unlogged == null) {
             unlogged = e;
             unloggedName = running;

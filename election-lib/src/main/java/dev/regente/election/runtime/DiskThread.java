@@ -16,8 +16,8 @@ import java.util.function.Consumer;
 
 /**
  * Writes records on a thread of its own. Records that were queued while the disk was busy are written as one batch, with one fsync
- * for each file. Never interrupt the thread: that would close its file channels. A failure that is not one of the disk, such as a
- * full heap, fails the event loop: what was to be written is then unknown.
+ * for each file. Never interrupt the thread: that would close its file channels. A failure that is not one of the disk, such as an
+ * {@code OutOfMemoryError}, fails the event loop: what was to be written is then unknown.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);

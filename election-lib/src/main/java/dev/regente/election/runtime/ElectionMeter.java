@@ -11,7 +11,7 @@ public final class ElectionMeter {
 
     /** Receives the measurements: see {@code ElectionMetrics}. */
     public interface Listener {
-        /** A lead was extended {@code slackNanos} before it would have ended. */
+        /** A leadership was extended {@code slackNanos} before it would have ended. */
         void leadExtended(long slackNanos);
 
         /** A record became durable {@code nanos} after the kernel asked for it. */

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 
 /**
  * Composes the log messages about a node's elections: the leader; the missing voters if there is none; and risks for the next
- * fail-over. The same event in many elections makes one line. Neither reads a clock nor logs. Used on the event loop only.
+ * failover. The same event in many elections makes one line. Neither reads a clock nor logs. Used on the event loop only.
  */
 final class LeaderLog {
     private static final long SECOND = 1_000_000_000L;
@@ -196,7 +196,7 @@ final class LeaderLog {
             warn.accept(
                     "hears that the disk of " + it.peer() + " returned from an older copy, or may have: " + it.peer()
                             + " has no vote" + (election.isEmpty() ? "" : " in '" + election + "'")
-                            + " until all other voters have told it what they promised");
+                            + " until all other voters have told it how they voted");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
             leaderlessSince.putIfAbsent(election, now);
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {

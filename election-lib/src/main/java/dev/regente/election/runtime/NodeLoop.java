@@ -31,7 +31,7 @@ import java.util.function.Supplier;
  * each. Passes tasks to the loop. Thread-safe, except for methods that belong on the loop.
  *
  * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the disk thread,
- * such as a full heap, the state of the node may be half changed: the node ends at once, as in a crash of the process, and its owner
+ * such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once, as in a crash of the process, and its owner
  * may start another one with the same stores.
  */
 public final class NodeLoop {
@@ -57,8 +57,8 @@ public final class NodeLoop {
      * memory, it is called again.
      */
     public interface Owner {
-        /** Returns this process as a candidate of a register; null if a majority of the nodes confirms leaders. */
-        default CandidateRegistration membership() {
+        /** Returns this process as a candidate of a lease store; null if a majority of the nodes confirms leaders. */
+        default CandidateRegistration registration() {
             return null;
         }
 
@@ -111,17 +111,17 @@ public final class NodeLoop {
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
         channels.add(HISTORY);
-        CandidateRegistration membership = owner.membership();
-        this.config = (membership == null
+        CandidateRegistration registration = owner.registration();
+        this.config = (registration == null
                         ? config
-                        : membership.key().map(config::withKey).orElse(config))
+                        : registration.key().map(config::withKey).orElse(config))
                 .withChannels(channels);
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());
         } catch (IOException e) {
             throw new MeshException("cannot open a selector: " + e.getMessage());
         }
-        this.node = new RunningNode(this.config, loop, kernels, sharing, membership, callbacks, this::fail);
+        this.node = new RunningNode(this.config, loop, kernels, sharing, registration, callbacks, this::fail);
         this.end = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
@@ -294,7 +294,7 @@ public final class NodeLoop {
         return node.mesh.certificateEnd();
     }
 
-    /** Adds to an explanation what the register does, and what missing connections mean. */
+    /** Adds to an explanation what the lease store does, and what missing connections mean. */
     public Explanation explainRegister(Explanation state, String election, Map<NodeId, String> links) {
         return node.register.explain(state, election, !links.isEmpty() && !links.containsValue(LeaderLog.CONNECTED));
     }

@@ -6,7 +6,7 @@ import dev.regente.election.loop.Waits;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Ends a node: gracefully, after a broken invariant, or after a failure such as a full heap. Used on the event loop only. Each method
+ * Ends a node: gracefully, after a broken invariant, or after a failure such as an {@code OutOfMemoryError}. Used on the event loop only. Each method
  * may fail for lack of memory, and continues its work when it is called again.
  */
 final class NodeShutdown {
@@ -18,7 +18,7 @@ final class NodeShutdown {
 
     private static final int MEMORY_PROBES = 10;
     private static final long MEMORY_PROBE_NANOS = 10_000_000L;
-    /** How long the end of a node waits for the register. */
+    /** How long the end of a node waits for the lease store. */
     private static final long REGISTER_MILLIS = 2_000;
 
     private final String logName;
@@ -114,7 +114,7 @@ final class NodeShutdown {
         owner.ended(failure != null);
     }
 
-    /** Waits until the lead is released in the register, or for a while: then the others wait for its end. */
+    /** Waits until the leadership is released in the lease store, or for a while: then the others wait for its end. */
     private void awaitRegister() {
         try {
             if (node.register != null && !node.register.awaitStop(REGISTER_MILLIS)) {

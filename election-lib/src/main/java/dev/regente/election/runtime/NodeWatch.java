@@ -103,7 +103,7 @@ final class NodeWatch implements LeaderLog.View {
         long gap = clocks.gapNanos();
         if (gap > 0) {
             LOG.warn(
-                    "{}: the wall clock is {} ms further on than the time by which leases are counted: {}. A lead of"
+                    "{}: the wall clock is {} ms further on than the time by which leases are counted: {}. A leadership of"
                             + " this node ends",
                     logName,
                     gap / 1_000_000,

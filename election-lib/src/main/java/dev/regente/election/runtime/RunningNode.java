@@ -48,7 +48,7 @@ final class RunningNode implements Mesh.Listener {
      * @param config its channels are those of the kernels in this order, then the shared one, if any, then {@link
      *     PeerClocks#CHANNEL}
      * @param sharing the channel that elections share, or null
-     * @param membership this process as a candidate of a register, or null
+     * @param membership this process as a candidate of a lease store, or null
      * @param onBroken called with the reason when the node must stop
      */
     RunningNode(
@@ -56,7 +56,7 @@ final class RunningNode implements Mesh.Listener {
             EventLoop loop,
             List<KernelSetup<?>> kernels,
             NodeLoop.Sharing sharing,
-            CandidateRegistration membership,
+            CandidateRegistration registration,
             CallbackThread callbacks,
             Consumer<String> onBroken) {
         this.self = config.self();
@@ -66,9 +66,9 @@ final class RunningNode implements Mesh.Listener {
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
         this.disk = new DiskThread("regente-" + self + "-disk", loop);
-        this.register = membership == null
+        this.register = registration == null
                 ? null
-                : new StoreThread("regente-" + self + "-database", membership, loop, mesh::changePeers);
+                : new StoreThread("regente-" + self + "-database", registration, loop, mesh::changePeers);
         this.watch = new NodeWatch(this, config);
         this.turns = new KernelEventQueue(loop, watch::checkClocks);
         for (KernelSetup<?> kernel : kernels) {
@@ -88,14 +88,14 @@ final class RunningNode implements Mesh.Listener {
         hosts.forEach(host -> host.start(config.identity()));
     }
 
-    /** Begins to use the register, once the port is open. */
+    /** Begins to use the lease store, once the port is open. */
     void startRegister() {
         if (register != null) {
             register.start(() -> OwnAddress.find(config.bind(), mesh.port()));
         }
     }
 
-    /** Ends the use of the register without its queued requests. */
+    /** Ends the use of the lease store without its queued requests. */
     void abandonRegister() {
         if (register != null) {
             register.abandon();
@@ -154,7 +154,7 @@ final class RunningNode implements Mesh.Listener {
         return false;
     }
 
-    /** Returns KNOWN if any election has recorded this disk, else STRANGE if one has recorded another disk, else FIRST. */
+    /** Returns KNOWN if any election has recorded this disk, else UNKNOWN if one has recorded another disk, else FIRST. */
     @Override
     public Mesh.Disk disk(NodeId peer, long identity) {
         Mesh.Disk disk = Mesh.Disk.FIRST;
@@ -164,9 +164,9 @@ final class RunningNode implements Mesh.Listener {
             if (known == identity) {
                 return Mesh.Disk.KNOWN;
             }
-            // a node without a disk is not strange: it has a new negative identity after each start
+            // a node without a disk is not unknown: it has a new negative identity after each start
             if (known != 0 && (known > 0 || identity > 0)) {
-                disk = Mesh.Disk.STRANGE;
+                disk = Mesh.Disk.UNKNOWN;
             }
         }
         return disk;

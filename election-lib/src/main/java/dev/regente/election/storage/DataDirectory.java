@@ -222,7 +222,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         if (!Files.exists(file)) {
             throw new StorageException(file + " is missing although this node has used it: without it the node cannot"
-                    + " know what it promised. Bring it back, or move the directory away and replace the node");
+                    + " know how it voted. Bring it back, or move the directory away and replace the node");
         }
         return true;
     }

@@ -126,7 +126,7 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
                 channel.force(true);
             }
             AtomicFiles.replace(next, directory.resolve(FILE));
-            // if a store in use were not listed here, it would be created again and lose its promises
+            // if a store in use were not listed here, it would be created again and lose its votes
             AtomicFiles.makeDurable(directory);
         } catch (IOException e) {
             throw new StorageException("cannot write " + directory.resolve(FILE), e);

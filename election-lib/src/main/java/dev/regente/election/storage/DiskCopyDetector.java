@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * Recognises a data directory that was copied: restored from a backup, moved to another disk, or taken back with its virtual
- * machine. Its records may be older than what this node has promised.
+ * machine. Its records may be older than the last vote of this node.
  *
  * <p>A file made for this contains its own inode number and time of creation, which a copy of the file does not have, and the
  * generation id of the virtual machine if the system shows one. The number of the device is not among these marks, because it may
@@ -77,8 +77,8 @@ final class DiskCopyDetector {
             long copy = new SecureRandom().nextLong() >>> 1 | 1;
             replace(files, copy);
             LOG.warn(
-                    "{} is a copy of the directory that this node used before ({}): it may be older than what the node has"
-                            + " promised, so the node asks all other voters before it votes",
+                    "{} is a copy of the directory that this node used before ({}): it may be older than the last votes"
+                            + " of the node, so the node asks all other voters before it votes",
                     directory,
                     files.size() > 1
                             ? "another one was written over it"

@@ -4,8 +4,8 @@ import dev.regente.election.kernel.Value;
 import java.util.List;
 
 /**
- * Keeps the last record in memory, and reports every record as durable. For nodes without a disk, which forget their promises when
- * they stop. An election that is closed and opened again in one process must still know its promises, because to the other nodes it
+ * Keeps the last record in memory, and reports every record as durable. For nodes without a disk, which forget their votes when
+ * they stop. An election that is closed and opened again in one process must still know its votes, because to the other nodes it
  * is the same one.
  */
 public final class MemoryStore implements Store {

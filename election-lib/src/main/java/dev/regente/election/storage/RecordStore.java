@@ -94,7 +94,7 @@ public final class RecordStore implements Store {
         Slot first = read(0);
         Slot second = read(1);
         if (first == null && second == null) {
-            throw new StorageException("both slots of " + file + " are damaged: this node cannot know what it promised."
+            throw new StorageException("both slots of " + file + " are damaged: this node cannot know how it voted."
                     + " Do not bring back an older copy; move the directory away and replace the node");
         }
         newestSlot = second == null || (first != null && first.sequence() > second.sequence()) ? 0 : 1;

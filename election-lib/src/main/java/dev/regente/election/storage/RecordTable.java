@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * refused.
  *
  * <p>When the file is several times larger than its rows, all rows are written as one snapshot to a new file. A row is never
- * deleted: its promises are binding for as long as the directory exists.
+ * deleted: its votes are binding for as long as the directory exists.
  *
  * <p>Only one thread may write; {@link #row} is thread-safe.
  */

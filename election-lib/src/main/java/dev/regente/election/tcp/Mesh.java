@@ -47,7 +47,7 @@ public final class Mesh {
         /** No disk of this peer is known yet. */
         FIRST,
         /** The peer has another disk than the known one, so its votes do not count. */
-        STRANGE
+        UNKNOWN
     }
 
     /** Receives connections and messages. Called on the loop. */
@@ -339,7 +339,7 @@ public final class Mesh {
         if (peer.link == null) {
             return peer.problem;
         }
-        return disk(peer.link.hello()) == Disk.STRANGE ? "connected with a strange disk" : "connected";
+        return disk(peer.link.hello()) == Disk.UNKNOWN ? "connected with an unknown disk" : "connected";
     }
 
     private Disk disk(Hello hello) {
@@ -448,7 +448,7 @@ public final class Mesh {
         if (peer.link != null) {
             Link old = peer.link;
             if (old.hello().identity() != hello.identity()) {
-                closeStrange(peer, old);
+                closeUnknownDisk(peer, old);
             } else {
                 if (old.hello().session() != hello.session()) {
                     peer.rememberEnded(old.hello().session());
@@ -462,7 +462,7 @@ public final class Mesh {
         }
         link.established();
         peer.connected(link);
-        if (disk(hello) == Disk.STRANGE) {
+        if (disk(hello) == Disk.UNKNOWN) {
             warnings.warn(
                     peer.id,
                     peer.id + " has connected with another disk than the one known here as " + peer.id
@@ -472,12 +472,12 @@ public final class Mesh {
         listener.linkUp(peer.id, hello.profile());
     }
 
-    /** Closes the connection with a strange disk, because the peer's known disk has connected. */
-    private void closeStrange(Peer peer, Link strange) {
+    /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
+    private void closeUnknownDisk(Peer peer, Link unknown) {
         String reason = anotherIsConnected(peer.id);
-        warnOfRefusal(strange, peer.id, reason);
-        strange.send(Frames.CONTROL, Control.refused(reason));
-        strange.closeGracefully();
+        warnOfRefusal(unknown, peer.id, reason);
+        unknown.send(Frames.CONTROL, Control.refused(reason));
+        unknown.closeGracefully();
         peer.link = null;
         listener.linkDown(peer.id);
     }

@@ -81,12 +81,12 @@ public final class NominatingNode implements Nominator.Confirmation {
     }
 
     @Override
-    public PreCheckAnswer ownPreCheckAnswer() {
+    public PreCheckAnswer ownPreVoteAnswer() {
         return new PreCheckAnswer(1, 0, leaderless, null, 0, 0, 0);
     }
 
     @Override
-    public void sendPreChecks(long number) {
+    public void sendPreVotes(long number) {
         round = number;
     }
 

@@ -146,7 +146,7 @@ class AfterChangeIT {
         cluster.start(2, peers(2));
         await(
                 "they have met",
-                () -> cluster.node(3).election().explain().toString().contains("strange disk"));
+                () -> cluster.node(3).election().explain().toString().contains("unknown disk"));
         cluster.record("of-one-1");
         cluster.record("of-one-2");
         awaitSales(3, 2);

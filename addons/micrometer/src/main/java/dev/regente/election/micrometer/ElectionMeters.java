@@ -50,11 +50,11 @@ public final class ElectionMeters implements ElectionMetrics {
         this.registry = registry;
         this.tags = tags;
         this.leads = Counter.builder("regente.leads")
-                .description("Leads of this node that began")
+                .description("Leaderships of this node that began")
                 .tags(tags)
                 .register(registry);
-        this.tenure = timer("regente.lead.tenure", "How long leads of this node lasted");
-        this.slack = timer("regente.lease.slack", "What was left of a lead when it was extended");
+        this.tenure = timer("regente.lead.tenure", "How long leaderships of this node lasted");
+        this.slack = timer("regente.lease.slack", "What was left of a lease when it was extended");
         this.writes = timer("regente.record.write", "Until a record was durable");
         this.pauses = timer("regente.pause", "Times that this process stood still");
     }

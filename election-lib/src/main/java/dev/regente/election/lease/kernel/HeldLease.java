@@ -6,7 +6,7 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import java.util.Set;
 
-/** The lead of a node that holds the row of a register: each write of the row gives it one lease. */
+/** The leadership of a node that holds the row of a lease store: each write of the row gives it one lease. */
 final class HeldLease {
     static final String HEARTBEAT = "HEARTBEAT";
     static final String RENEWAL = "RENEWAL";
@@ -52,7 +52,7 @@ final class HeldLease {
     }
 
     /**
-     * Begins or extends the lead, because this node has written the row.
+     * Begins or extends the leadership, because this node has written the row.
      *
      * @param sentNanos when the write was sent
      * @return false if the lease of this write is over already, or this term has ended
@@ -89,7 +89,7 @@ final class HeldLease {
         }
     }
 
-    /** Ends the lead for good. */
+    /** Ends the leadership for good. */
     void end(Reason reason) {
         node.stopTimer(HEARTBEAT);
         node.stopTimer(RENEWAL);

@@ -30,11 +30,11 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /**
- * The election of one candidate that a register confirms, and not a majority of voters: the node that has written itself into the
- * register's row leads, in the term of the row. So each token has one holder, whatever clocks and networks do. The rules are in
+ * The election of one candidate that a lease store confirms, and not a majority of voters: the node that has written itself into the
+ * lease store's row leads, in the term of the row. So each token has one holder, whatever clocks and networks do. The rules are in
  * {@code docs/internals/protocol/register.md}.
  *
- * <p>The register is a participant like a node: it gets messages and answers, late or never. The other candidates are those that have
+ * <p>The lease store is a participant like a node: it gets messages and answers, late or never. The other candidates are those that have
  * connected. Their heartbeats show a dead leader within milliseconds; a node that hears none reads the row from time to time.
  */
 public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {

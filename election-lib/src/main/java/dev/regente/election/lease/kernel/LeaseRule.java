@@ -5,7 +5,7 @@ package dev.regente.election.lease.kernel;
  * such switch.
  */
 public enum LeaseRule {
-    /** Each row that a process writes has a version of its own, also when it only renews the lead. */
+    /** Each row that a process writes has a version of its own, also when it only renews the leadership. */
     OWN_VERSION,
     /** A term is above all terms that its candidate has seen, not only above that of the row. */
     ABOVE_ALL_SEEN,
@@ -15,7 +15,7 @@ public enum LeaseRule {
     DRIFT_OFF_THE_LEASE,
     /** A candidate waits for a whole lease after it has first seen the row as it is. */
     WHOLE_WAIT,
-    /** A lead is over before the row is released. */
+    /** A leadership is over before the row is released. */
     END_BEFORE_RELEASE,
     /** A release ends the wait only for the leads that its sender had held by then. */
     EXACT_RELEASE,

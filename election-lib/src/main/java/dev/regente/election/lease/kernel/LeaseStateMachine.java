@@ -21,11 +21,11 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 
 /**
- * The roles of a candidate of a register: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
- * register answers, when another candidate is heard or suspected, and when the nominator says so.
+ * The roles of a candidate of a lease store: it follows a leader, campaigns for the row, or holds it and leads. Changes them when the
+ * lease store answers, when another candidate is heard or suspected, and when the nominator says so.
  */
 final class LeaseStateMachine implements Nominator.Confirmation {
-    /** The register has not answered yet: the node asks again, in case the request or the answer was lost. */
+    /** The lease store has not answered yet: the node asks again, in case the request or the answer was lost. */
     static final String ANSWER = "REGISTER-ANSWER";
     /** Reads the row, unless a heartbeat has shown that its holder lives. */
     static final String LOOK = "REGISTER-LOOK";
@@ -78,7 +78,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         startLook(thirdOfLease());
     }
 
-    // ------------------------------------------------------------------ the register
+    // ------------------------------------------------------------------ the lease store
 
     private long thirdOfLease() {
         return node.settings().times().leaseNanos() / 3;
@@ -114,7 +114,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     void handleAnswer(RowAnswer answer) {
         if (lead.holdsToken() && !lead.isLeader(node.now())) {
-            return; // the application may have seen that the lead is over. The timer of its end is due
+            return; // the application may have seen that the leadership is over. The timer of its end is due
         }
         LeaseStoreAccess.Result result = access.answered(answer);
         if (result == LeaseStoreAccess.Result.IGNORED) {
@@ -219,7 +219,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         node.send(peer, new Introduction(priority, whyIneligible() == null, access.highestTerm()));
     }
 
-    /** A leader that learns of a higher term takes a new one: the register may have forgotten that term. */
+    /** A leader that learns of a higher term takes a new one: the lease store may have forgotten that term. */
     void handleTerm(long term) {
         access.observeTerm(term);
         if (lead.holdsToken() && lead.token() < term && !access.isWaiting()) {
@@ -365,7 +365,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     @Override
-    public PreCheckAnswer ownPreCheckAnswer() {
+    public PreCheckAnswer ownPreVoteAnswer() {
         boolean follows = follower.isFollowing();
         return new PreCheckAnswer(
                 node.boot(),
@@ -377,9 +377,9 @@ final class LeaseStateMachine implements Nominator.Confirmation {
                 access.highestTerm());
     }
 
-    /** Asks nobody: the register decides alone, so this node is a majority. */
+    /** Asks nobody: the lease store decides alone, so this node is a majority. */
     @Override
-    public void sendPreChecks(long round) {}
+    public void sendPreVotes(long round) {}
 
     @Override
     public void observeTerm(long term) {

@@ -10,7 +10,7 @@ import dev.regente.election.protocol.RegisterRow;
 import java.util.Set;
 
 /**
- * The register's row as this node knows it, and the request that is under way.
+ * The lease store's row as this node knows it, and the request that is under way.
  *
  * <p>A write is never repeated, because no two rows may be equal. If its answer is lost, the next request shows whether it has changed
  * the row. These reads repeat the question, so the first answer to any of them, or to the write, counts, however late it is. An answer to
@@ -19,7 +19,7 @@ import java.util.Set;
 final class LeaseStoreAccess {
     /** What an answer means. */
     enum Result {
-        /** Nothing: it is outdated, or the register could not answer. */
+        /** Nothing: it is outdated, or the lease store could not answer. */
         IGNORED,
         /** The row was read. */
         READ,
@@ -34,7 +34,7 @@ final class LeaseStoreAccess {
     private final Set<LeaseRule> removed;
 
     private RegisterRow row = RegisterRow.FIRST;
-    /** Whether the register has ever answered. */
+    /** Whether the lease store has ever answered. */
     private boolean known;
     /** When this node first saw this row. */
     private long seenNanos;
@@ -171,13 +171,13 @@ final class LeaseStoreAccess {
         if (!waiting || answer.request() < request - unanswered || answer.request() > request) {
             return Result.IGNORED;
         }
-        // an older row in the answer to a later request is no delay: the register has forgotten something
+        // an older row in the answer to a later request is no delay: the lease store has forgotten something
         if (answer.request() < request && answer.request() <= overtaken && current != null && isNewer(row, current)) {
             return Result.IGNORED;
         }
         boolean isWritten = current != null && current.equals(wanted);
         if (current == null || (!isWritten && current.equals(expected))) {
-            // the register failed; or it refused to replace the row that it shows, as a database that reads from a
+            // the lease store failed; or it refused to replace the row that it shows, as a database that reads from a
             // replica
             node.explain("register-failed", "row", current == null ? "unknown" : current);
             return Result.IGNORED;

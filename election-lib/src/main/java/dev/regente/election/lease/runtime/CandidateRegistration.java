@@ -69,17 +69,17 @@ public final class CandidateRegistration {
             throws RegistrationException {
         try {
             Candidate unlisted = new Candidate(unlikelyNumber(), identity, null, 0, facts, "");
-            CandidateRegistration membership =
+            CandidateRegistration registration =
                     new CandidateRegistration(store.settings(), store.open(cluster), unlisted, hasOwnKey);
             try {
-                membership.session.batch(membership::join);
+                registration.session.batch(registration::join);
             } catch (IOException e) {
                 if (store.settings().keepsKey() || !store.startsDespite(e)) {
                     throw e;
                 }
-                membership.setObstacle("the " + store.settings().name() + " failed at the start: " + e.getMessage());
+                registration.setObstacle("the " + store.settings().name() + " failed at the start: " + e.getMessage());
             }
-            return membership;
+            return registration;
         } catch (IOException e) {
             throw new RegistrationException(
                     "the " + store.settings().name() + " of the election cannot be used: " + e.getMessage(), e);
@@ -195,7 +195,8 @@ public final class CandidateRegistration {
         List<Candidate> present = new ArrayList<>();
         session.batch(() -> {
             List<Candidate> listed = renewAndList(renewals);
-            // the entry may have been lost between two calls, which is no reason to give up the number and the lead
+            // the entry may have been lost between two calls, which is no reason to give up the number and the
+            // leadership
             boolean isGone = obstacle == null && listed.stream().noneMatch(self::isSame);
             present.addAll(isGone ? renewAndList(renewals) : listed);
         });

@@ -65,7 +65,7 @@ public final class StoreThread {
         }
     }
 
-    private final CandidateRegistration membership;
+    private final CandidateRegistration registration;
     private final EventLoop loop;
     private final Consumer<Map<NodeId, Address>> onCandidates;
     private final SupervisedThread thread;
@@ -97,14 +97,14 @@ public final class StoreThread {
     /** @param onCandidates gets the addresses of the other candidates, on the loop */
     public StoreThread(
             String name,
-            CandidateRegistration membership,
+            CandidateRegistration registration,
             EventLoop loop,
             Consumer<Map<NodeId, Address>> onCandidates) {
-        this.membership = membership;
+        this.registration = registration;
         this.loop = loop;
         this.onCandidates = onCandidates;
         this.thread = new SupervisedThread(name, this::next, this::failed);
-        membership.session.yieldTo(this::yieldToRequests);
+        registration.session.yieldTo(this::yieldToRequests);
     }
 
     /** @param newOwnAddress returns where this node listens for the other candidates; may block */
@@ -140,11 +140,11 @@ public final class StoreThread {
     public @Nullable String problem() {
         Long since = waitingSinceNanos;
         String reason = failure;
-        String store = "the " + membership.settings.name();
+        String store = "the " + registration.settings.name();
         long waited = since == null ? 0 : NanoClock.nanos() - since;
         long seconds = waited / ONE_SECOND_NANOS;
         long took = answerNanos;
-        Duration lease = membership.lease();
+        Duration lease = registration.lease();
         String tooSlow = 4 * took <= lease.toNanos()
                 ? null
                 : "the last request to " + store + " took " + took / 1_000_000
@@ -165,8 +165,9 @@ public final class StoreThread {
         String problem = problem();
         return problem != null
                 ? problem
-                : "its lease ended before the " + membership.settings.name() + " had renewed it (the last request took "
-                        + answerNanos / 1_000_000 + " ms; was this process paused?)";
+                : "its lease ended before the " + registration.settings.name()
+                        + " had renewed it (the last request took " + answerNanos / 1_000_000
+                        + " ms; was this process paused?)";
     }
 
     /**
@@ -175,10 +176,10 @@ public final class StoreThread {
      * @param isAlone whether there are other candidates, and none of them is connected
      */
     public Explanation explain(Explanation state, String election, boolean isAlone) {
-        String store = membership.settings.name();
+        String store = registration.settings.name();
         String problem = refused.getOrDefault(election, problem());
         Explanation answer = problem == null ? state : state.with(store.replace(' ', '-'), problem);
-        String obstacle = membership.obstacle;
+        String obstacle = registration.obstacle;
         answer = obstacle == null ? answer : answer.with("waits", obstacle);
         String slower = "no other candidate is connected, so that only the " + store + " shows a failed leader";
         return isAlone ? answer.with("slower", slower) : answer;
@@ -186,7 +187,7 @@ public final class StoreThread {
 
     /** Whether this node listens, and connects to the other candidates. */
     public boolean hasPort() {
-        return membership.hasPort;
+        return registration.hasPort;
     }
 
     private void begin() {
@@ -232,7 +233,7 @@ public final class StoreThread {
             upkeep();
         }
         if (hasEnded || abandoned) {
-            membership.leave();
+            registration.leave();
             return false;
         }
         return true;
@@ -244,7 +245,7 @@ public final class StoreThread {
         upkeepSinceNanos = NanoClock.nanos();
         begin();
         try {
-            Map<NodeId, Address> others = membership.renew(ownAddress, this::yieldToRequests);
+            Map<NodeId, Address> others = registration.renew(ownAddress, this::yieldToRequests);
             if (hasPort()) {
                 loop.execute(() -> onCandidates.accept(others));
             }
@@ -253,7 +254,7 @@ public final class StoreThread {
             failed(e);
         } finally {
             upkeepSinceNanos = null;
-            upkeepDueNanos = NanoClock.nanos() + membership.interval().toNanos();
+            upkeepDueNanos = NanoClock.nanos() + registration.interval().toNanos();
         }
     }
 
@@ -263,7 +264,7 @@ public final class StoreThread {
      */
     private void yieldToRequests() throws IOException {
         Long since = upkeepSinceNanos;
-        if (since == null || NanoClock.nanos() - since < membership.lease().toNanos() / UPKEEP_TURNS_IN_LEASE) {
+        if (since == null || NanoClock.nanos() - since < registration.lease().toNanos() / UPKEEP_TURNS_IN_LEASE) {
             return;
         }
         Request waiting = queue.poll();
@@ -299,7 +300,7 @@ public final class StoreThread {
                 batchSinceNanos = NanoClock.nanos();
                 begin();
                 if (needsConnection) {
-                    membership.session.batch(all);
+                    registration.session.batch(all);
                 } else {
                     all.run();
                 }
@@ -329,12 +330,12 @@ public final class StoreThread {
     private @Nullable RegisterRow change(String election, ChangeRow change) throws IOException {
         RegisterRow next = change.next();
         try {
-            LeaseRecord now = next == null || (membership.obstacle != null && next.holder() != null)
-                    ? membership.session.read(election)
-                    : membership.session.compareAndSet(election, toRecord(change.expected()), toRecord(next));
+            LeaseRecord now = next == null || (registration.obstacle != null && next.holder() != null)
+                    ? registration.session.read(election)
+                    : registration.session.compareAndSet(election, toRecord(change.expected()), toRecord(next));
             refused.remove(election);
             if (next != null && next.holder() != null && now.equals(toRecord(next))) {
-                membership.holdsLease();
+                registration.holdsLease();
             }
             NodeId holder = now.holder() == 0 ? null : NodeId.of(now.holder());
             return new RegisterRow(now.token(), holder, now.identity(), now.version());
