@@ -131,6 +131,7 @@
               <!-- an annotation's new element with a default breaks nobody, but japicmp takes it for an abstract method -->
               <exclude>dev.regente.election.spring.LeaderOnly#silenceLimit()</exclude>
               <exclude>dev.regente.election.spring.LeaderOnly#group()</exclude>
+              <exclude>dev.regente.election.spring.LeaderOnly#exactlyOnce()</exclude>
             </excludes>
           </parameter>
         </configuration>

@@ -1,6 +1,9 @@
 package dev.regente.election.schedule;
 
 import dev.regente.election.Lead;
+import dev.regente.election.fencing.FencingGuard;
+import dev.regente.election.fencing.MemoryGuard;
+import dev.regente.election.fencing.StaleTokenException;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -21,6 +24,9 @@ final class JobCluster {
     final Map<Integer, ScheduledJob> jobs = new HashMap<>();
     final List<String> ran = new ArrayList<>();
     boolean fail;
+    /** Whether a guard refuses the work. */
+    boolean refuses;
+
     int secondsOfWork;
     /** What the election says about the clock of the leader. */
     Duration clockAhead = Duration.ZERO;
@@ -50,13 +56,23 @@ final class JobCluster {
         return this;
     }
 
-    private void work(int node, Instant slot) throws InterruptedException {
+    private void work(int node, Instant slot) throws Exception {
         String line = "n" + node + " " + slot.getEpochSecond();
         now = now.plusSeconds(secondsOfWork);
         if (node == nodeToInterrupt) {
             nodeToInterrupt = 0;
             ran.add(line + " cut off");
             throw new InterruptedException("killed");
+        }
+        if (refuses) {
+            ran.add(line + " refused");
+            FencingGuard guard = new MemoryGuard("orders");
+            guard.seal(token + 1);
+            try {
+                guard.seal(token);
+            } catch (StaleTokenException e) {
+                throw new IllegalStateException("a framework wraps it", e);
+            }
         }
         ran.add(fail ? line + " failed" : line);
         if (fail) {

@@ -82,6 +82,51 @@ class ScheduledJobTest {
     }
 
     @Test
+    void slotThatAGuardRefusesIsRepeatedOnlyIfConfigured() {
+        nodes.lead(1, 1);
+        nodes.refuses = true;
+        nodes.at(10).poll(1);
+        nodes.jobs.values().forEach(ScheduledJob::repeatsInterrupted);
+        nodes.at(20).poll(1);
+        nodes.refuses = false;
+        nodes.lead(2, 2);
+        nodes.poll(2);
+        assertThat(nodes.ran).containsExactly("n1 10 refused", "n1 20 refused", "n2 20");
+    }
+
+    @Test
+    void pauseBeforeTheNextAttemptDoublesUpToAMinute() {
+        nodes.jobs.get(1).repeatsInterrupted();
+        nodes.lead(1, 1);
+        nodes.refuses = true;
+        List<Integer> attempts = new ArrayList<>();
+        for (int second = 10; second < 220; second++) {
+            nodes.at(second).poll(1);
+            if (nodes.ran.size() > attempts.size()) {
+                attempts.add(second);
+            }
+            assertThat(nodes.jobs.get(1).whyNotRunning().orElseThrow()).contains("00:00:10Z has failed");
+        }
+        // each pause also has the real time of the work, and so ends just after a poll
+        assertThat(attempts).containsExactly(10, 12, 15, 20, 29, 46, 79, 140, 201);
+    }
+
+    /** The first leader wanted to skip to 50, and its take failed. */
+    @Test
+    void gapOfAFailedTakeLetsNoSlotRunAgain() {
+        nodes.lead(1, 1);
+        nodes.at(10).poll(1);
+        nodes.store.writeErrors = after(0, new IOException("disk full"));
+        nodes.at(50).poll(1);
+        nodes.lead(2, 2);
+        nodes.at(40).poll(2);
+        nodes.at(50).poll(2);
+        nodes.lead(3, 3);
+        nodes.at(45).poll(3);
+        assertThat(nodes.ran).containsExactly("n1 10", "n2 40", "n2 50");
+    }
+
+    @Test
     void onlyNewestMissedSlotsRun() {
         nodes.lead(1, 1);
         nodes.at(10).poll(1, 1);

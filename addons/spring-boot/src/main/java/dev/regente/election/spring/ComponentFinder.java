@@ -127,6 +127,9 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                     "the component '" + name + "' has a group, and only scheduled methods can",
                     "remove it; for another leader, run the component in an application with another regente.cluster");
         }
+        if (beans.findAnnotationOnBean(target, LeaderOnly.class).exactlyOnce()) {
+            throw ExactlyOnceRules.refusal(name, "it is a component", "put the attribute on a scheduled method");
+        }
         boolean isLeftAlone = beans.getBean("lifecycleProcessor") instanceof Processor;
         if (!isLeftAlone && bean instanceof SmartLifecycle smart && smart.isAutoStartup()) {
             throw new SettingException(

@@ -144,6 +144,9 @@ public final class ElectionEndpoint {
             return refusal("there is no job '" + job + "', only "
                     + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
         }
+        if (method.annotation().exactlyOnce()) {
+            return refusal(job + " commits exactly once for each slot, and a run from here has no slot");
+        }
         if (!method.group().leads()) {
             return refusal(
                     method.group() != jobs.mainGroup()

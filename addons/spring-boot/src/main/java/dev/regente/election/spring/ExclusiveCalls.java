@@ -17,21 +17,32 @@ final class ExclusiveCalls {
     /** Such methods needed no table before release 0.4, and must go on where the application cannot have one. */
     private volatile boolean hasNoTable;
 
+    private volatile boolean isWaiting;
+
     ExclusiveCalls(String name, JobLock lock) {
         this.name = name;
         this.lock = lock;
     }
 
-    /** Makes the call once no other is in progress, unless the condition has become false. */
+    /** Whether the last call found another run in progress, and is to be made again. */
+    boolean isWaiting() {
+        return isWaiting;
+    }
+
+    /** Makes the call unless another is in progress, or the condition is false. Does not wait: the scheduler's thread has other tasks. */
     void run(BooleanSupplier mayRun, Runnable call) {
+        isWaiting = false;
+        Runnable checked = () -> {
+            if (mayRun.getAsBoolean()) {
+                call.run();
+            }
+        };
         try {
             if (hasNoTable) {
                 call.run();
-            } else {
-                lock.run(mayRun, call);
+            } else if (mayRun.getAsBoolean() && !lock.tryRun(checked)) {
+                isWaiting = true;
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } catch (IOException | SQLException e) {
             if (e instanceof SQLException sql
                     && String.valueOf(sql.getSQLState()).startsWith(NO_ACCESS)) {

@@ -26,8 +26,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Each group has a row in the slot store, which its candidates read once per lease. The leader <em>offers</em> the group by writing its
  * load there. A candidate whose load is lower by two or more replaces that by a <em>claim</em>. The others then withdraw their candidacy,
  * and the leader steps down between two runs. Each such move makes the loads more equal, so the moves end. Safety depends on none of this.
- *
- * <p>The row is a {@link Slot}, so that tables need no new column: its time is the load, and a claim is not done and has a random token.
  */
 final class GroupBalancer {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -80,12 +78,19 @@ final class GroupBalancer {
         return rows.stream().filter(Row::counts).count() + (main.isUsed() && main.leads() ? 1 : 0);
     }
 
-    private static Slot offer(long load) {
-        return new Slot(Instant.ofEpochMilli(load), 0, true);
-    }
+    /** The row of a group: an offer, or a claim with a random number. It is stored in the columns of a slot, a released format. */
+    private record Bid(long load, boolean isClaim, long claimant) {
+        static Bid offer(long load) {
+            return new Bid(load, false, 0);
+        }
 
-    private static long loadIn(Slot row) {
-        return row.time().toEpochMilli();
+        static Bid decode(Slot row) {
+            return new Bid(row.time().toEpochMilli(), !row.done(), row.token());
+        }
+
+        Slot encode() {
+            return new Slot(Instant.ofEpochMilli(load), claimant, !isClaim);
+        }
     }
 
     /** One group. Used on the balancer's thread. */
@@ -93,9 +98,9 @@ final class GroupBalancer {
         private final Election election;
         private final JobGroup group;
         private final String name;
-        private @Nullable Slot seen;
+        private @Nullable Bid seen;
         private int reads;
-        private @Nullable Slot ownClaim;
+        private @Nullable Bid ownClaim;
         private boolean isCandidate = true;
         private boolean hasFailed;
 
@@ -123,28 +128,29 @@ final class GroupBalancer {
         }
 
         private void step() throws IOException, SQLException {
-            Slot row = store.read(name).orElse(null);
+            Bid row = store.read(name).map(Bid::decode).orElse(null);
             reads = row != null && row.equals(seen) ? Math.min(reads, READS_OF_CLAIM) + 1 : 1;
             seen = row;
-            boolean isClaimed = row != null && !row.done() && reads <= READS_OF_CLAIM;
+            boolean isClaimed = row != null && row.isClaim() && reads <= READS_OF_CLAIM;
             ownClaim = isClaimed && row.equals(ownClaim) ? ownClaim : null;
             boolean isForOther = isClaimed && ownClaim == null;
             setCandidate(!isForOther);
             Lead lead = election.lead().orElse(null);
             if (lead != null) {
                 // by the second read, all other candidates have seen the claim
-                boolean moves = isForOther && load() >= loadIn(row) + 2 && (reads == 1 || stepDown(lead));
-                Slot offer = offer(load());
-                if (!moves && !offer.equals(row) && store.replace(name, row, offer)) {
+                boolean moves = isForOther && load() >= row.load() + 2 && (reads == 1 || stepDown(lead));
+                Bid offer = Bid.offer(load());
+                if (!moves && !offer.equals(row) && replace(row, offer)) {
                     setCandidate(true);
                 }
-            } else if (row != null && row.done() && loadIn(row) >= load() + 2 && isEligible.getAsBoolean()) {
-                Slot claim = new Slot(
-                        Instant.ofEpochMilli(load()),
-                        ThreadLocalRandom.current().nextLong(Long.MAX_VALUE),
-                        false);
-                ownClaim = store.replace(name, row, claim) ? claim : null;
+            } else if (row != null && !row.isClaim() && row.load() >= load() + 2 && isEligible.getAsBoolean()) {
+                Bid claim = new Bid(load(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
+                ownClaim = replace(row, claim) ? claim : null;
             }
+        }
+
+        private boolean replace(@Nullable Bid expected, Bid next) throws IOException, SQLException {
+            return store.replace(name, expected == null ? null : expected.encode(), next.encode());
         }
 
         private void setCandidate(boolean now) {
@@ -175,7 +181,7 @@ final class GroupBalancer {
         void withdraw() {
             try {
                 if (ownClaim != null) {
-                    store.replace(name, ownClaim, offer(0));
+                    replace(ownClaim, Bid.offer(0));
                 }
             } catch (IOException | SQLException e) {
                 LOG.debug("the claim of the job group {} expires by itself", election.name(), e);

@@ -1,22 +1,24 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.schedule.JdbcSlots;
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.convert.DurationStyle;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.scheduling.annotation.Async;
 import org.springframework.util.StringValueResolver;
 
 /** Creates the jobs of {@link LeaderOnly} methods that have a schedule with fixed times, and gives each a name of its own. */
@@ -24,6 +26,7 @@ final class JobFactory {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
     private final Supplier<@Nullable SlotStore> stores;
+    private final ConfigurableBeanFactory beans;
     private final StringValueResolver properties;
     private final boolean usesDatabase;
     private final JobGroups groups;
@@ -37,13 +40,14 @@ final class JobFactory {
     /** @param usesDatabase whether the election needs the database anyway, so that methods without slots may need it too */
     JobFactory(
             Supplier<@Nullable SlotStore> stores,
-            StringValueResolver properties,
+            ConfigurableBeanFactory beans,
             boolean usesDatabase,
             JobGroups groups) {
         this.groups = groups;
         this.usesDatabase = usesDatabase;
         this.stores = stores;
-        this.properties = properties;
+        this.beans = beans;
+        this.properties = new EmbeddedValueResolver(beans);
     }
 
     /**
@@ -60,7 +64,9 @@ final class JobFactory {
             boolean isScheduled =
                     isScheduling && (schedule.hasOthers() || !schedule.slots().isEmpty());
             method.setGroup(groups.find(group == null ? "" : group, isScheduled));
-            if (schedule.slots().isEmpty()) {
+            if (method.annotation().exactlyOnce() && schedule.hasOthers()) {
+                throw ExactlyOnceRules.noSlots(method.name());
+            } else if (schedule.slots().isEmpty()) {
                 continue;
             }
             if (schedule.hasOthers()) {
@@ -74,8 +80,9 @@ final class JobFactory {
             }
         }
         SlotStore store = schedules.isEmpty() ? null : stores.get();
-        schedules.forEach((method, schedule) -> {
-            if (store == null) {
+        List<LeaderOnlyMethod> named = new ArrayList<>();
+        schedules.keySet().forEach(method -> {
+            if (store == null && !method.annotation().exactlyOnce()) {
                 LOG.warn(
                         "{} runs on the node that leads at its time, and on none if the leader fails then: to have each slot run"
                                 + " once, give the application a DataSource or set regente.slots",
@@ -83,9 +90,13 @@ final class JobFactory {
             } else {
                 // a bean may be destroyed and created anew
                 method.setName(names.computeIfAbsent(method.description(), any -> jobName(method, all)));
-                method.setJob(job(method, schedule, store));
+                named.add(method);
             }
         });
+        if (store instanceof JdbcSlots database) {
+            SimilarNames.separate(named, all, database);
+        }
+        named.forEach(method -> method.setJob(job(method, schedules.get(method), store)));
         added.stream()
                 .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
                 .forEach(this::keepCallsApart);
@@ -115,25 +126,31 @@ final class JobFactory {
         }
     }
 
-    private ScheduledJob job(LeaderOnlyMethod method, SpringSchedule schedule, SlotStore store) {
-        if (AnnotatedElementUtils.hasAnnotation(method.method(), Async.class)
-                || AnnotatedElementUtils.hasAnnotation(method.target().getClass(), Async.class)) {
+    private ScheduledJob job(LeaderOnlyMethod method, SpringSchedule schedule, @Nullable SlotStore store) {
+        LeaderOnly annotation = method.annotation();
+        ScheduledJob job = annotation.exactlyOnce()
+                ? ExactlyOnceRules.job(method, schedule.all(), store, beans)
+                : ScheduledJob.of(
+                        method.name(),
+                        schedule.all(),
+                        store,
+                        (slot, token) -> method.runSlot(slot, token, method::callForJob));
+        if (method.isAsync()) {
             LOG.warn(
                     "{}: a slot counts as done when this method has begun, and a stop does not wait for its end, because it is"
                             + " @Async. Remove @Async: the scheduler has threads of its own",
                     method.name());
         }
-        LeaderOnly annotation = method.annotation();
         long created = System.nanoTime();
         long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
         JobGroup group = method.group();
-        BooleanSupplier isOwn = group == groups.main()
-                ? () -> true
-                : new JobTakeover(method.name(), schedule.all(), store, group)::mayRun;
-        ScheduledJob job = ScheduledJob.of(method.name(), schedule.all(), store, method::run)
-                .catchesUp(annotation.catchUp())
-                .runsWhile(
-                        () -> !group.work().isPaused() && System.nanoTime() - created >= delay && isOwn.getAsBoolean());
+        job.runsWhile(() -> !group.work().isPaused() && System.nanoTime() - created >= delay);
+        if (group != groups.main()) {
+            job.takesOverWhenLate();
+        }
+        if (annotation.catchUp() != -1) {
+            job.catchesUp(annotation.catchUp());
+        }
         if (method.annotation().name().isEmpty()) {
             // a release may add or remove another bean with the same method, and so change the name
             boolean hasDefault = method.name().equals(method.defaultName());

@@ -45,10 +45,23 @@ public @interface LeaderOnly {
      */
     String group() default "";
 
-    /** How many of the slots that were missed without a leader run later; the newest ones do. */
-    int catchUp() default 1;
+    /**
+     * Whether the database writes of each slot are committed exactly once. Regente then calls the method in a transaction of the
+     * application's transaction manager, and marks the slot as done in that transaction; a plain {@code @Transactional} on the method
+     * joins it. Every exception rolls back. A failed or interrupted slot is tried again with a growing pause, and the later slots wait.
+     *
+     * <p>Effects outside that transaction, such as a mail or a {@code REQUIRES_NEW} transaction, happen again with each attempt. The
+     * application does not start where the promise cannot hold, for example without a {@code cron} or {@code fixedRate} schedule.
+     */
+    boolean exactlyOnce() default false;
 
-    /** Whether a slot whose run was interrupted runs again; by default it is skipped. */
+    /**
+     * How many of the slots that are due run, the newest ones; older ones are given up. The default, -1, stands for 1, and with {@link
+     * #exactlyOnce} for 10,000.
+     */
+    int catchUp() default -1;
+
+    /** Whether a slot runs again whose run was interrupted, or refused by a fencing guard; by default it is skipped. */
     boolean repeatInterrupted() default false;
 
     /**

@@ -13,7 +13,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
-import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -45,7 +44,7 @@ public class LeaderOnlyConfiguration {
         return new LeaderOnlyJobs(
                 groups,
                 new JobListeners(listeners),
-                new JobFactory(stores, new EmbeddedValueResolver(beans), settings.usesLeaseStore(), groups),
+                new JobFactory(stores, beans, settings.usesLeaseStore(), groups),
                 () -> scheduling.stream().findAny().isPresent(),
                 stopTimeout);
     }
@@ -69,8 +68,9 @@ public class LeaderOnlyConfiguration {
     }
 
     @Bean
-    static LeaderOnlyPostProcessor regenteLeaderOnly(ObjectProvider<LeaderOnlyJobs> jobs) {
-        return new LeaderOnlyPostProcessor(jobs);
+    static LeaderOnlyPostProcessor regenteLeaderOnly(
+            ObjectProvider<LeaderOnlyJobs> jobs, ConfigurableBeanFactory beans) {
+        return new LeaderOnlyPostProcessor(jobs, beans);
     }
 
     @Bean

@@ -86,7 +86,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
 
     /** Forgets the methods of a bean that is destroyed. */
     void remove(Object bean) {
-        methods.stream().filter(method -> method.target() == bean).forEach(LeaderOnlyMethod::cancel);
+        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancel(false));
         methods.removeIf(method -> method.target() == bean);
     }
 
@@ -112,8 +112,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         for (LeaderOnlyMethod method : added) {
             if (method.job() != null) {
                 method.job().listener(listener);
-                schedule(method);
             }
+            schedule(method);
         }
     }
 
@@ -127,6 +127,14 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         ScheduledTaskRegistrar registrar = scheduler;
         if (registrar != null && method.job() != null) {
             method.setCheck(new MissedSlots(method, () -> runDue(method)).schedule(registrar));
+        } else if (registrar != null && method.exclusiveCalls() != null) {
+            method.setCheck(new MissedSlots(method, () -> callAgainIfWaiting(method)).schedule(registrar));
+        }
+    }
+
+    private void callAgainIfWaiting(LeaderOnlyMethod method) {
+        if (method.exclusiveCalls().isWaiting() && !groupOf(method).work().isPaused()) {
+            method.callAgain();
         }
     }
 
@@ -307,7 +315,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
 
     @Override
     public void destroy() {
-        methods.forEach(LeaderOnlyMethod::cancel);
+        methods.forEach(method -> method.cancel(true));
         groups.close();
     }
 

@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
@@ -12,6 +13,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
@@ -20,6 +23,8 @@ import org.springframework.util.ReflectionUtils;
 final class LeaderOnlyMethod {
     /** The method whose job calls it on this thread, until the call arrives. */
     private static final ThreadLocal<LeaderOnlyMethod> CALLED_BY_JOB = new ThreadLocal<>();
+    /** The method that {@link #callAgain} calls on this thread. */
+    private static final ThreadLocal<LeaderOnlyMethod> CALLED_AGAIN = new ThreadLocal<>();
 
     private final Object proxy;
     private final Object target;
@@ -50,6 +55,7 @@ final class LeaderOnlyMethod {
         this.beanName = beanName;
         this.method = method;
         this.proxyMethod = AopUtils.selectInvocableMethod(method, proxy.getClass());
+        ReflectionUtils.makeAccessible(proxyMethod);
         this.annotation = annotation;
         this.name = defaultName();
     }
@@ -86,6 +92,11 @@ final class LeaderOnlyMethod {
     /** Returns the class, method and bean, for messages. No other method has the same. */
     String description() {
         return target.getClass().getName() + "." + method.getName() + " of the bean '" + beanName + "'";
+    }
+
+    boolean isAsync() {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(target.getClass(), Async.class);
     }
 
     /** Whether the other is this method of this bean, which may have been created anew. */
@@ -132,29 +143,48 @@ final class LeaderOnlyMethod {
     }
 
     /** Ends the task that looks for missed slots. */
-    void cancel() {
+    void cancel(boolean interruptsRun) {
         ScheduledTask task = check;
         if (task != null) {
-            task.cancel();
+            task.cancel(interruptsRun);
         }
     }
 
-    /** Runs the method for a slot of its job. */
-    void run(Instant slot, long token) throws Exception {
+    /** Does the work of a slot, which is {@link #callForJob} or a transaction around it. */
+    void runSlot(Instant slot, long token, Callable<?> work) throws Exception {
         turn.acquire();
         long outerToken = CurrentToken.set(token);
         CurrentSlot.set(slot);
-        CALLED_BY_JOB.set(this);
         try {
-            ReflectionUtils.makeAccessible(proxyMethod);
-            proxyMethod.invoke(proxy);
-        } catch (InvocationTargetException e) {
-            ReflectionUtils.rethrowException(e.getCause());
+            work.call();
         } finally {
-            CALLED_BY_JOB.remove();
             CurrentSlot.clear();
             CurrentToken.set(outerToken);
             turn.release();
+        }
+    }
+
+    /** Calls the method through its other proxies, without being intercepted again. */
+    @Nullable
+    Object callForJob() throws Exception {
+        CALLED_BY_JOB.set(this);
+        try {
+            return proxyMethod.invoke(proxy);
+        } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowException(e.getCause());
+            return null;
+        } finally {
+            CALLED_BY_JOB.remove();
+        }
+    }
+
+    /** Repeats a call of the scheduler that found another run in progress. */
+    void callAgain() {
+        CALLED_AGAIN.set(this);
+        try {
+            ReflectionUtils.invokeMethod(proxyMethod, proxy);
+        } finally {
+            CALLED_AGAIN.remove();
         }
     }
 
@@ -193,7 +223,6 @@ final class LeaderOnlyMethod {
         // a slot that began meanwhile ends first
         turn.acquireUninterruptibly();
         try {
-            ReflectionUtils.makeAccessible(proxyMethod);
             ReflectionUtils.invokeMethod(proxyMethod, proxy);
         } finally {
             turn.release();
@@ -201,7 +230,7 @@ final class LeaderOnlyMethod {
         }
     }
 
-    /** Whether the present call comes from {@link #run}. True only once for each run: a method may call itself. */
+    /** Whether the present call comes from {@link #callForJob}. True only once for each run: a method may call itself. */
     boolean isCalledByJob() {
         boolean byJob = CALLED_BY_JOB.get() == this;
         if (byJob) {
@@ -215,6 +244,9 @@ final class LeaderOnlyMethod {
      * them apart: the scheduler's task calls this method itself, without a method of the application between them.
      */
     boolean isCalledByScheduler() {
+        if (CALLED_AGAIN.get() == this) {
+            return true;
+        }
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> {
                     StackWalker.StackFrame callee = null;

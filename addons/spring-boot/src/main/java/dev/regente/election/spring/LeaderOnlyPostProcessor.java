@@ -2,11 +2,11 @@ package dev.regente.election.spring;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.ClassFilter;
 import org.springframework.aop.MethodMatcher;
@@ -17,11 +17,15 @@ import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.aop.support.annotation.AnnotationMethodMatcher;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /** Redirects calls of {@link LeaderOnly} methods to {@link LeaderOnlyJobs}. */
 final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
@@ -33,13 +37,16 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
     @SuppressWarnings("serial") // beans like this one are never serialized
     private final ObjectProvider<LeaderOnlyJobs> jobs;
 
-    /** The beans with scheduled methods. */
     @SuppressWarnings("serial")
-    private final Set<Object> scheduled =
-            Collections.synchronizedSet(Collections.newSetFromMap(new IdentityHashMap<>()));
+    private final ConfigurableBeanFactory beans;
 
-    LeaderOnlyPostProcessor(ObjectProvider<LeaderOnlyJobs> jobs) {
+    /** The beans with scheduled methods, and their proxies. */
+    @SuppressWarnings("serial")
+    private final Map<Object, Object> scheduled = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    LeaderOnlyPostProcessor(ObjectProvider<LeaderOnlyJobs> jobs, ConfigurableBeanFactory beans) {
         this.jobs = jobs;
+        this.beans = beans;
         this.advisor = new DefaultPointcutAdvisor(
                 new StaticMethodMatcherPointcut() {
                     private final MethodMatcher annotated = new AnnotationMethodMatcher(LeaderOnly.class, true);
@@ -82,7 +89,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
                     .map(each -> new LeaderOnlyMethod(proxy, called, name, each.getKey(), each.getValue()))
                     .toList();
             if (!withSchedule.isEmpty()) {
-                scheduled.add(called);
+                scheduled.put(called, proxy);
             }
             jobs.getObject().add(withSchedule);
         }
@@ -99,6 +106,9 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         if (!annotation.group().isEmpty() && SpringSchedule.annotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
                     + " has a group and no schedule: add @Scheduled, or remove the group");
+        }
+        if (annotation.exactlyOnce() && SpringSchedule.annotations(method).isEmpty()) {
+            throw ExactlyOnceRules.noSlots(type.getSimpleName() + "." + method.getName());
         }
         if (method.getReturnType() != void.class) {
             throw new IllegalStateException("@LeaderOnly is for methods that return nothing, and "
@@ -120,13 +130,30 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
 
     @Override
     public void postProcessBeforeDestruction(Object bean, String beanName) {
-        if (scheduled.remove(bean)) {
-            jobs.getObject().remove(bean);
+        Object proxy = scheduled.remove(bean);
+        if (proxy == null) {
+            return;
         }
+        LeaderOnlyJobs all = jobs.getObject();
+        if (all.isRunning() && beans instanceof AbstractBeanFactory factory) {
+            // Spring has the tasks under the proxy, and does not find them when it destroys the bean
+            factory.getBeanPostProcessors().stream()
+                    .filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
+                    .forEach(it ->
+                            ((DestructionAwareBeanPostProcessor) it).postProcessBeforeDestruction(proxy, beanName));
+            TaskScheduler scheduler = all.scheduler();
+            if (scheduler != null
+                    && beans.containsBean(beanName)
+                    && "refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
+                // a refreshed bean is created at its next use, and nothing else may use a job
+                var unused = scheduler.schedule(() -> beans.getBean(beanName), Instant.now());
+            }
+        }
+        all.remove(bean);
     }
 
     @Override
     public boolean requiresDestruction(Object bean) {
-        return scheduled.contains(bean);
+        return scheduled.containsKey(bean);
     }
 }

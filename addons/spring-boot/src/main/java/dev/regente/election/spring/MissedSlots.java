@@ -12,7 +12,7 @@ import org.springframework.scheduling.config.TriggerTask;
 import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
- * Runs the slots of a job that were missed without a leader, because Spring does not schedule them again. A task with a trigger gets a
+ * Runs what Spring does not schedule again: slots that were missed or have failed, and calls that found another run in progress. A task with a trigger gets a
  * thread of its own where the scheduler uses virtual threads; a task with a fixed delay would stop all others of its kind.
  */
 final class MissedSlots implements SchedulingAwareRunnable {

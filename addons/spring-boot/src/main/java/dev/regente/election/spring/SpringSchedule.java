@@ -4,18 +4,24 @@ import dev.regente.election.schedule.Schedule;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.config.CronTask;
 import org.springframework.scheduling.config.FixedRateTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.SimpleTriggerContext;
+import org.springframework.util.StringUtils;
 import org.springframework.util.StringValueResolver;
 
 /**
@@ -50,7 +56,12 @@ record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOt
             parser.setEmbeddedValueResolver(properties);
             parser.processScheduled(annotation, method, bean);
             if (!tasks.getCronTaskList().isEmpty()) {
-                slots.add(slotsOf(tasks.getCronTaskList().get(0).getTrigger()));
+                CronTask task = tasks.getCronTaskList().get(0);
+                String zone = properties.resolveStringValue(annotation.zone());
+                slots.add(
+                        StringUtils.hasText(zone)
+                                ? slotsOf(task.getTrigger())
+                                : new CronInDefaultZone(task.getExpression(), slotsOf(task.getTrigger())));
                 delays.add(Duration.ZERO);
             } else if (!tasks.getFixedRateTaskList().isEmpty()) {
                 FixedRateTask task =
@@ -72,16 +83,36 @@ record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOt
 
     /** Returns one schedule with the slots of all. */
     Schedule all() {
-        return slots.size() == 1
-                ? slots.get(0)
-                : after -> {
-                    Instant first = null;
-                    for (Schedule schedule : slots) {
-                        Instant next = schedule.next(after);
-                        first = first == null || (next != null && next.isBefore(first)) ? next : first;
-                    }
-                    return first;
-                };
+        return slots.size() == 1 ? slots.get(0) : new Union(slots);
+    }
+
+    private record CronInDefaultZone(String expression, Schedule slots) implements Schedule {
+        @Override
+        public @Nullable Instant next(Instant after) {
+            return slots.next(after);
+        }
+
+        @Override
+        public Schedule inDefaultZone(ZoneId zone) {
+            return slotsOf(new CronTrigger(expression, zone));
+        }
+    }
+
+    private record Union(List<Schedule> parts) implements Schedule {
+        @Override
+        public @Nullable Instant next(Instant after) {
+            return parts.stream()
+                    .map(part -> part.next(after))
+                    .filter(Objects::nonNull)
+                    .min(Instant::compareTo)
+                    .orElse(null);
+        }
+
+        @Override
+        public Schedule inDefaultZone(ZoneId zone) {
+            return new Union(
+                    parts.stream().map(part -> part.inDefaultZone(zone)).toList());
+        }
     }
 
     /** Spring's parser, which here adds the tasks to a list and schedules none. */

@@ -9,10 +9,10 @@ import dev.regente.election.ElectionRequest;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -195,8 +195,8 @@ class JobGroupsIT {
         SlotStore store = SlotStore.inFiles(directory);
         store.replace("job", null, new Slot(Instant.now().minusSeconds(age), 50, done));
         Schedule schedule = after -> after.plusSeconds(1000);
-        assertThat(new JobTakeover("job", schedule, store, new JobGroup(() -> election, Duration.ZERO)).mayRun())
-                .isFalse();
+        ScheduledJob job = ScheduledJob.of("job", schedule, store, (slot, token) -> {});
+        assertThat(job.takesOverWhenLate().runDue(election)).isZero();
         election.control().request(new ElectionRequest.TermFloor(10));
         await(() -> election.lead()
                 .map(Lead::token)

@@ -11,9 +11,12 @@ class PostgresFenceIT extends FenceContract {
 
     @BeforeAll
     static void start() throws IOException {
+        postgres = startServer();
+    }
+
+    static EmbeddedPostgres startServer() throws IOException {
         try {
-            postgres =
-                    EmbeddedPostgres.builder().setServerConfig("fsync", "off").start();
+            return EmbeddedPostgres.builder().setServerConfig("fsync", "off").start();
         } catch (IllegalStateException e) {
             if ("root".equals(System.getProperty("user.name"))) {
                 Programs.missing("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "

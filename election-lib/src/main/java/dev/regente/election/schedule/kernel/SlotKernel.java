@@ -353,9 +353,14 @@ public final class SlotKernel {
             lock.abandon();
             return rows.read(work.key());
         }
-        return lock.isHeld()
-                ? rows.replace(work.key(), work.run(), work.before(), isWritten -> unanswered.clear())
-                : lock.acquire(settings.limitMillis(), millis);
+        if (lock.isHeld()) {
+            return rows.replace(work.key(), work.run(), work.before(), isWritten -> unanswered.clear());
+        }
+        Step step = lock.acquire(settings.limitMillis(), millis);
+        if (step == null) {
+            unanswered.clear(); // the slot is the other holder's now
+        }
+        return step;
     }
 
     private Step write(Key key, @Nullable Run stored, Run next, Runnable onSuccess) {

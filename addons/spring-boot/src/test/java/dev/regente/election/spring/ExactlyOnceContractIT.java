@@ -1,0 +1,302 @@
+package dev.regente.election.spring;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.InterruptedCalls.Fault;
+import dev.regente.election.testing.FakeElection;
+import dev.regente.support.MariaDb;
+import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import jakarta.persistence.Entity;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.Environment;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
+import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Isolation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** An exactly-once job of two instances on real databases, with both transaction managers. The test polls the job in place of a scheduler. */
+class ExactlyOnceContractIT {
+    private static final Duration PERIOD = Duration.ofDays(3650);
+    private static final Instant DUE = Schedule.every(PERIOD).next(Instant.now().minus(PERIOD));
+
+    private static EmbeddedPostgres postgres;
+    private static MariaDb mariaDb;
+    /** What the job does after its write. */
+    private static volatile Consumer<JdbcTemplate> afterWrite;
+
+    private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+    private String url;
+    private HikariDataSource own;
+    private JdbcTemplate jdbc;
+    private long token = 10;
+
+    @Entity
+    @Table(name = "invoice")
+    static class Invoice {
+        @Id
+        String id = UUID.randomUUID().toString();
+
+        long slot;
+    }
+
+    static class Billing {
+        private final JdbcTemplate jdbc;
+        private final EntityManagerFactory entities;
+
+        Billing(DataSource database, EntityManagerFactory entities) {
+            this.jdbc = new JdbcTemplate(database);
+            this.entities = entities;
+        }
+
+        @Scheduled(fixedRateString = "P3650D")
+        @LeaderOnly(name = "billing", exactlyOnce = true, silenceLimit = "${silence:30ms}")
+        @Transactional(isolation = Isolation.REPEATABLE_READ)
+        public void bill() {
+            Invoice invoice = new Invoice();
+            invoice.slot = CurrentSlot.get().orElseThrow().toEpochMilli();
+            if (entities == null) {
+                jdbc.update("INSERT INTO invoice (id, slot) VALUES (?, ?)", invoice.id, invoice.slot);
+            } else {
+                SharedEntityManagerCreator.createSharedEntityManager(entities).persist(invoice);
+            }
+            afterWrite.accept(jdbc);
+        }
+    }
+
+    @EnableTransactionManagement
+    static class WithJdbc {
+        @Bean
+        AutoCloseable pool(Environment environment) {
+            return newPool(environment.getRequiredProperty("url"));
+        }
+
+        @Bean
+        InterruptedCalls calls(@Qualifier("pool") AutoCloseable pool) {
+            return new InterruptedCalls((DataSource) pool);
+        }
+
+        @Bean
+        SlotStore slots(InterruptedCalls calls) {
+            return SlotStore.inDatabase(calls.source);
+        }
+
+        @Bean
+        PlatformTransactionManager manager(InterruptedCalls calls, ObjectProvider<EntityManagerFactory> entities) {
+            return entities.getIfAvailable() == null
+                    ? new DataSourceTransactionManager(calls.source)
+                    : new JpaTransactionManager(entities.getObject());
+        }
+
+        @Bean
+        Billing billing(InterruptedCalls calls, ObjectProvider<EntityManagerFactory> entities) {
+            return new Billing(calls.source, entities.getIfAvailable());
+        }
+    }
+
+    static class WithJpa extends WithJdbc {
+        @Bean
+        LocalContainerEntityManagerFactoryBean entities(InterruptedCalls calls) {
+            LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
+            factory.setDataSource(calls.source);
+            factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
+            factory.setManagedTypes(PersistenceManagedTypes.of(Invoice.class.getName()));
+            return factory;
+        }
+    }
+
+    private record Instance(FakeElection election, ScheduledJob job, InterruptedCalls calls) {
+        /** Each poll has a new token, which also ends the pause after a failure. */
+        void poll(long token) {
+            job.runDue(election.lead(token));
+        }
+    }
+
+    private static HikariDataSource newPool(String url) {
+        HikariDataSource pool = new HikariDataSource();
+        pool.setDataSource(new DriverManagerDataSource(url));
+        pool.setMinimumIdle(0);
+        return pool;
+    }
+
+    @BeforeAll
+    static void startServers(@TempDir Path directory) throws Exception {
+        postgres = PostgresFenceIT.startServer();
+        mariaDb = MariaDb.start(directory);
+    }
+
+    @AfterAll
+    static void stopServers() throws Exception {
+        if (postgres != null) {
+            postgres.close();
+        }
+        if (mariaDb != null) {
+            mariaDb.close();
+        }
+    }
+
+    private void useDatabase(String name) {
+        url = name.equals("PostgreSQL") ? postgres.getJdbcUrl("postgres", "postgres") : mariaDb.url("test");
+        own = newPool(url);
+        jdbc = new JdbcTemplate(own);
+        jdbc.execute("DROP TABLE IF EXISTS invoice, regente_slots");
+        jdbc.execute("CREATE TABLE invoice (id VARCHAR(40) PRIMARY KEY, slot BIGINT)");
+        afterWrite = any -> {};
+    }
+
+    @AfterEach
+    void close() {
+        contexts.forEach(context -> context.getBean(InterruptedCalls.class).reset());
+        contexts.forEach(AnnotationConfigApplicationContext::close);
+        if (own != null) {
+            own.close();
+        }
+    }
+
+    private Instance start(String manager, String silence) {
+        FakeElection election = FakeElection.leading();
+        var context = TestContext.start(
+                election, manager.equals("JPA") ? WithJpa.class : WithJdbc.class, "url", url, "silence", silence);
+        contexts.add(context);
+        ScheduledJob job = context.getBean(LeaderOnlyJobs.class).jobs().get(0).job();
+        job.runDue(election);
+        return new Instance(election, job, context.getBean(InterruptedCalls.class));
+    }
+
+    private void makeSlotDue() throws Exception {
+        jdbc.update("DELETE FROM invoice");
+        SlotStore store = SlotStore.inDatabase(own);
+        store.replace("billing", store.read("billing").orElseThrow(), new Slot(DUE.minus(PERIOD), token++, true));
+    }
+
+    private List<Long> invoices() {
+        return jdbc.queryForList("SELECT slot FROM invoice", Long.class);
+    }
+
+    private void pollUntilDone(Instance instance) {
+        await(() -> {
+            instance.poll(token++);
+            return SlotStore.inDatabase(own)
+                    .read("billing")
+                    .filter(last -> last.done() && last.time().equals(DUE))
+                    .isPresent();
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PostgreSQL, JDBC", "PostgreSQL, JPA", "MariaDB, JDBC", "MariaDB, JPA"})
+    void slotHasOneEffectWhicheverCallFailsOrPauses(String database, String manager) throws Exception {
+        useDatabase(database);
+        Instance old = start(manager, "30ms");
+        Instance next = start(manager, "30ms");
+        for (Fault fault : Fault.values()) {
+            List<String> hits = new ArrayList<>();
+            for (String hit; (hit = runWith(fault, hits.size(), old, next)) != null; ) {
+                assertThat(invoices())
+                        .as("%s at call %d, %s", fault, hits.size(), hit)
+                        .containsExactly(DUE.toEpochMilli());
+                hits.add(hit);
+            }
+            assertThat(hits).contains("commit", "executeUpdate", "getConnection");
+        }
+    }
+
+    /** Returns the name of the call with this number; null if a poll has fewer. */
+    private String runWith(Fault fault, int number, Instance old, Instance next) throws Exception {
+        makeSlotDue();
+        long oldToken = token++;
+        CompletableFuture<Void> poll = CompletableFuture.runAsync(
+                () -> {
+                    old.calls().choose(fault, number);
+                    old.poll(oldToken);
+                },
+                work -> new Thread(work).start());
+        await(() -> poll.isDone() || (fault == Fault.PAUSE && old.calls().hit() != null));
+        pollUntilDone(next);
+        String hit = old.calls().hit();
+        old.calls().reset();
+        poll.get();
+        old.job().runDue(old.election());
+        return hit;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PostgreSQL, JDBC", "PostgreSQL, JPA", "MariaDB, JDBC", "MariaDB, JPA"})
+    void transactionHasTheDeclaredIsolationAndMayBeIdle(String database, String manager) throws Exception {
+        useDatabase(database);
+        Instance instance = start(manager, "1s");
+        String idleLimit = database.equals("PostgreSQL")
+                ? "SHOW idle_in_transaction_session_timeout"
+                : "SELECT @@SESSION.wait_timeout";
+        List<Object> seen = new ArrayList<>();
+        afterWrite = inJob -> {
+            seen.add(inJob.execute((ConnectionCallback<Integer>) Connection::getTransactionIsolation));
+            seen.add(inJob.queryForObject(idleLimit, String.class));
+        };
+        // the second run has a connection that the first has used
+        for (int run = 0; run < 2; run++) {
+            makeSlotDue();
+            pollUntilDone(instance);
+        }
+        assertThat(seen)
+                .containsOnly(Connection.TRANSACTION_REPEATABLE_READ, jdbc.queryForObject(idleLimit, String.class));
+    }
+
+    /** After a deadlock MariaDB rolls back and goes on in a new transaction. PostgreSQL refuses all statements after an error. */
+    @ParameterizedTest
+    @CsvSource({"PostgreSQL, SELECT 1 / 0", "MariaDB, ROLLBACK"})
+    void slotStaysOpenIfTheJobHasSwallowedTheEndOfItsTransaction(String database, String statement) throws Exception {
+        useDatabase(database);
+        Instance instance = start("JDBC", "1m");
+        makeSlotDue();
+        afterWrite = inJob -> {
+            try {
+                inJob.execute(statement);
+            } catch (RuntimeException e) {
+                assertThat(e).hasMessageContaining("zero");
+            }
+        };
+        instance.poll(token++);
+        assertThat(instance.job().whyNotRunning()).isPresent();
+        afterWrite = any -> {};
+        pollUntilDone(instance);
+        assertThat(invoices()).containsExactly(DUE.toEpochMilli());
+    }
+}

@@ -1,0 +1,260 @@
+package dev.regente.election.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.regente.election.LeaderElection;
+import dev.regente.election.schedule.Schedule;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.testing.FakeElection;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.EnableTransactionManagement;
+import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.annotation.Transactional;
+
+/** What {@code exactlyOnce} does with failures, and where it is refused. The test polls the job in place of a scheduler. */
+@Tag("slow")
+class ExactlyOnceTest {
+    private static final Duration YEAR = Duration.ofDays(365);
+    private static final Instant NEWEST =
+            Schedule.every(YEAR).next(Instant.now().minus(YEAR));
+
+    private static DataSource database;
+    private static Instant failingSlot;
+
+    private final FakeElection election = FakeElection.leading();
+
+    @EnableTransactionManagement
+    static class Application {
+        @Bean
+        DataSource database() {
+            return database;
+        }
+
+        @Bean
+        @Primary
+        PlatformTransactionManager manager(DataSource database) {
+            return new DataSourceTransactionManager(database);
+        }
+
+        @Bean
+        PlatformTransactionManager other() {
+            return new DataSourceTransactionManager(newDatabase());
+        }
+    }
+
+    static class Billing extends Application {
+        @Scheduled(fixedRateString = "P365D")
+        @LeaderOnly(name = "billing", exactlyOnce = true)
+        @Transactional("manager")
+        public void bill() throws IOException {
+            Instant slot = CurrentSlot.get().orElseThrow();
+            new JdbcTemplate(database).update("INSERT INTO invoice VALUES (?)", slot.toEpochMilli());
+            if (slot.equals(failingSlot)) {
+                throw new IOException("no paper");
+            }
+        }
+    }
+
+    static class WithoutAnnotation extends Application {
+        @Scheduled(fixedRateString = "P365D")
+        @LeaderOnly(name = "billing", exactlyOnce = true)
+        public void bill() throws IOException {
+            new Billing().bill();
+        }
+    }
+
+    static class CatchesUpTwo extends Application {
+        @Scheduled(fixedRateString = "P365D")
+        @LeaderOnly(name = "billing", exactlyOnce = true, catchUp = 2)
+        public void bill() throws IOException {
+            new Billing().bill();
+        }
+    }
+
+    private static DataSource newDatabase() {
+        return new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1");
+    }
+
+    @BeforeEach
+    void createTable() {
+        database = newDatabase();
+        new JdbcTemplate(database).execute("CREATE TABLE invoice (slot BIGINT)");
+    }
+
+    private static Instant yearsAgo(int years) {
+        return NEWEST.minus(YEAR.multipliedBy(years));
+    }
+
+    private static List<Instant> invoices() {
+        return new JdbcTemplate(database)
+                .query("SELECT slot FROM invoice", (row, number) -> Instant.ofEpochMilli(row.getLong(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Billing", "WithoutAnnotation"})
+    void checkedExceptionRollsBackAndHoldsUpLaterSlots(String beans) throws Exception {
+        SlotStore.inDatabase(database).replace("billing", null, new Slot(yearsAgo(4), 1, true));
+        failingSlot = yearsAgo(2);
+        try (var context = TestContext.start(election, nested(beans))) {
+            LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
+            assertThat(jobs.jobs().get(0).job().runDue(election)).isEqualTo(1);
+            assertThat(invoices()).containsExactly(yearsAgo(3));
+            assertThat(jobs.jobs().get(0).job().whyNotRunning().orElseThrow())
+                    .contains(failingSlot.toString(), "no paper");
+
+            failingSlot = null;
+            assertThat(jobs.jobs().get(0).job().runDue(election.lead(9))).isEqualTo(3);
+            assertThat(invoices()).containsExactly(yearsAgo(3), yearsAgo(2), yearsAgo(1), NEWEST);
+            assertThat(jobs.jobs().get(0).job().whyNotRunning()).isEmpty();
+
+            ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
+            assertThat(endpoint.run("billing").get("reason")).asString().contains("no slot");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 1"})
+    void openSlotIsGivenUpOnlyBeyondCatchUp(int openYearsAgo, int oldestInvoice) throws Exception {
+        SlotStore.inDatabase(database).replace("billing", null, new Slot(yearsAgo(openYearsAgo), 1, false));
+        failingSlot = null;
+        try (var context = TestContext.start(election, CatchesUpTwo.class)) {
+            context.getBean(LeaderOnlyJobs.class).jobs().get(0).job().runDue(election);
+            assertThat(invoices()).containsExactly(yearsAgo(oldestInvoice), NEWEST);
+        }
+    }
+
+    static class Unscheduled extends Application {
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {}
+    }
+
+    static class WithDelay extends Application {
+        @Scheduled(fixedDelay = 1000)
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {}
+    }
+
+    static class Asynchronous extends Billing {
+        @Async
+        @Scheduled(fixedRate = 1000)
+        @Override
+        public void bill() {}
+    }
+
+    static class ReadOnly extends Billing {
+        @Transactional(readOnly = true)
+        @Scheduled(fixedRate = 1000)
+        @Override
+        public void bill() {}
+    }
+
+    static class RequiresNew extends Billing {
+        @Transactional(propagation = Propagation.REQUIRES_NEW)
+        @Scheduled(fixedRate = 1000)
+        @Override
+        public void bill() {}
+    }
+
+    static class OtherManager extends Billing {
+        @Transactional("other")
+        @Scheduled(fixedRate = 1000)
+        @Override
+        public void bill() {}
+    }
+
+    static class SlotsElsewhere extends Billing {
+        @Bean
+        SlotStore slots() {
+            return SlotStore.inDatabase(newDatabase());
+        }
+    }
+
+    static class Routing extends Billing {
+        @Bean
+        @Override
+        DataSource database() {
+            AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+                @Override
+                protected Object determineCurrentLookupKey() {
+                    return null;
+                }
+            };
+            routing.setTargetDataSources(Map.of());
+            routing.setDefaultTargetDataSource(database);
+            return routing;
+        }
+    }
+
+    static class WithoutDatabase {
+        @Scheduled(fixedRate = 1000)
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {}
+    }
+
+    static class WithoutManager extends WithoutDatabase {
+        @Bean
+        DataSource database() {
+            return database;
+        }
+    }
+
+    @LeaderOnly(exactlyOnce = true)
+    static class Component extends ComponentsIT.Part {
+        Component() {
+            super("component");
+        }
+    }
+
+    private static Class<?> nested(String name) throws ClassNotFoundException {
+        return Class.forName(ExactlyOnceTest.class.getName() + "$" + name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Unscheduled, without slots",
+        "WithDelay, without slots",
+        "Asynchronous, @Async",
+        "ReadOnly, read-only",
+        "RequiresNew, propagation",
+        "OtherManager, another transaction manager",
+        "SlotsElsewhere, not one of the DataSource that stores the slots",
+        "Routing, routing",
+        "WithoutDatabase, not stored in a database",
+        "WithoutManager, no transaction manager"
+    })
+    void startFailsWhereThePromiseCannotHold(String beans, String why) {
+        assertThatThrownBy(() -> TestContext.start(election, nested(beans)))
+                .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot hold")
+                .hasStackTraceContaining(why);
+    }
+
+    @Test
+    void componentIsRefused() {
+        try (Instances instances = new Instances()) {
+            assertThatThrownBy(() -> instances.start("a", List.of(Component.class, Instances.Database.class)))
+                    .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot hold");
+        }
+    }
+}

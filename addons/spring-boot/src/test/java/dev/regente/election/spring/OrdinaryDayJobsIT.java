@@ -1,0 +1,204 @@
+package dev.regente.election.spring;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.schedule.JobLock;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.testing.FakeElection;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TimeZone;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/** Jobs among the habits of applications: one scheduler thread, refreshed beans, default time zones and similar names. */
+class OrdinaryDayJobsIT {
+    private static final List<String> RUNS = new CopyOnWriteArrayList<>();
+    private static DataSource database;
+
+    private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
+    private final CapturedLog log = new CapturedLog();
+    private final TimeZone zone = TimeZone.getDefault();
+
+    @EnableScheduling
+    static class Application {
+        @Bean
+        DataSource database() {
+            return database;
+        }
+    }
+
+    @BeforeEach
+    void begin() {
+        RUNS.clear();
+        useDatabase("");
+    }
+
+    private static void useDatabase(String options) {
+        database = new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1" + options);
+    }
+
+    @AfterEach
+    void end() {
+        contexts.forEach(AnnotationConfigApplicationContext::close);
+        log.close();
+        TimeZone.setDefault(zone);
+    }
+
+    private AnnotationConfigApplicationContext start(FakeElection election, Class<?> beans, String cron) {
+        contexts.add(TestContext.start(
+                election, beans, "regente.database", "true", "regente.cluster", "orders", "cron", cron));
+        return contexts.get(contexts.size() - 1);
+    }
+
+    private static long runs(String name) {
+        return RUNS.stream().filter(name::equals).count();
+    }
+
+    static class Outbox extends Application {
+        @Scheduled(fixedDelayString = "P1D")
+        @LeaderOnly(name = "outbox")
+        public void send() {
+            RUNS.add("outbox");
+        }
+
+        @Scheduled(fixedRate = 100)
+        @LeaderOnly
+        public void other() {
+            RUNS.add("other");
+        }
+    }
+
+    @Test
+    void callThatFindsTheLockHeldLetsOthersRunAndIsMadeAgain() throws Exception {
+        JobLock ofOldLeader =
+                JobLock.of("outbox", SlotStore.inDatabase(database).inCluster("orders"));
+        ofOldLeader.run(() -> true, () -> {
+            start(FakeElection.leading(), Outbox.class, "-");
+            await(() -> runs("other") >= 15);
+            assertThat(runs("outbox")).isZero();
+        });
+        await(() -> runs("outbox") > 0);
+        long before = runs("other");
+        await(() -> runs("other") >= before + 15);
+        assertThat(runs("outbox")).isEqualTo(1);
+    }
+
+    static class Refreshed extends Application {
+        private static final AtomicInteger CREATED = new AtomicInteger();
+
+        static class Job {
+            private final int number = CREATED.incrementAndGet();
+
+            @Scheduled(fixedRate = 100)
+            @LeaderOnly
+            public void run() {
+                RUNS.add(number + (CurrentSlot.get().isPresent() ? "" : " without a slot"));
+            }
+        }
+
+        @Bean
+        static org.springframework.cloud.context.scope.refresh.RefreshScope scope() {
+            return new org.springframework.cloud.context.scope.refresh.RefreshScope();
+        }
+
+        @Bean
+        @RefreshScope
+        Job job() {
+            return new Job();
+        }
+    }
+
+    @Test
+    void refreshedJobDropsItsOldScheduleAndGoesOn() {
+        var context = start(FakeElection.leading(), Refreshed.class, "-");
+        await(() -> runs("1") > 0);
+        context.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
+                .refreshAll();
+        await(() -> runs("2") > 0);
+        RUNS.clear();
+        await(() -> runs("2") >= 5);
+        assertThat(RUNS).containsOnly("2");
+    }
+
+    static class Daily extends Application {
+        @Scheduled(cron = "${cron}")
+        @LeaderOnly
+        public void run() {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // the schedules of two instances, the zone of the second, and whether it leads; whether that is worth a warning
+        "0 0 2 * * *, 0 0 2 * * *, America/Sao_Paulo, true, true",
+        "0 0 2 * * *, 0 0 2 * * *, GMT+05:00, false, true",
+        "0 0 2 * * *, 0 0 3 1 * *, UTC, true, false",
+        "0 0 * * * *, 0 0 * * * *, GMT+05:00, true, false"
+    })
+    void warnsOfZonesThatGiveOtherSlots(String first, String second, String secondZone, boolean leads, boolean warns) {
+        TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
+        pollOnce(FakeElection.leading(), first);
+        TimeZone.setDefault(TimeZone.getTimeZone(secondZone));
+        pollOnce(leads ? FakeElection.leading().lead(9) : FakeElection.leading().follow(2), second);
+        assertThat(log.text().contains("has the time zone " + secondZone + ", and the last leader one like UTC"))
+                .as(log.text())
+                .isEqualTo(warns);
+        assertThat(log.text().contains("time zone")).isEqualTo(warns);
+    }
+
+    private void pollOnce(FakeElection election, String cron) {
+        var context = start(election, Daily.class, cron);
+        context.stop();
+        context.getBean(LeaderOnlyJobs.class)
+                .jobs()
+                .get(0)
+                .job()
+                .runsWhile(() -> true)
+                .runDue(election);
+        context.close();
+    }
+
+    static class Reports extends Application {
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(name = "Report")
+        public void upper() {
+            RUNS.add("upper " + CurrentSlot.get().orElseThrow());
+        }
+
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(name = "report")
+        public void lower() {
+            RUNS.add("lower " + CurrentSlot.get().orElseThrow());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void jobsWithSimilarNamesHaveSlotsOfTheirOwn(boolean ignoresCase) {
+        useDatabase(";IGNORECASE=" + ignoresCase);
+        var context = start(FakeElection.leading(), Reports.class, "-");
+        await(() ->
+                RUNS.stream().anyMatch(run -> run.startsWith("upper") && RUNS.contains(run.replace("upper", "lower"))));
+        List<String> names = context.getBean(LeaderOnlyJobs.class).jobs().stream()
+                .map(LeaderOnlyMethod::name)
+                .toList();
+        assertThat(names).contains("Report");
+        assertThat(names.contains("report")).isEqualTo(!ignoresCase);
+        assertThat(log.text().contains("cannot tell the job names")).isEqualTo(ignoresCase);
+    }
+}

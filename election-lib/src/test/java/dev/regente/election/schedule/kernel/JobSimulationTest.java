@@ -1,0 +1,88 @@
+package dev.regente.election.schedule.kernel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.JobWorld.Bounds;
+import dev.regente.election.schedule.kernel.JobWorld.Move;
+import dev.regente.election.schedule.kernel.JobWorld.Setup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Seeded runs of a job on three nodes, with crashes, pauses, lost messages, wrong clocks and a move into a group. */
+class JobSimulationTest {
+    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 20_000 : 60;
+    private static final int MOVES = 600;
+
+    static List<Setup> setups() {
+        List<Setup> all = new ArrayList<>();
+        for (boolean group : List.of(false, true)) {
+            for (List<Integer> skews : List.of(List.<Integer>of(), List.of(0, -3, -7, 5, 12))) {
+                all.add(new Setup(Mode.PLAIN, false, 1, 2, group, skews));
+                all.add(new Setup(Mode.PLAIN, false, 100, 2, group, skews));
+                all.add(new Setup(Mode.PLAIN, true, 2, 2, group, skews));
+                all.add(new Setup(Mode.IN_TRANSACTION, false, 1, 2, group, skews));
+                all.add(new Setup(Mode.EXACTLY_ONCE, false, 2, 2, group, skews));
+                all.add(new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MOST_COUNTED, 2, group, skews));
+            }
+        }
+        return all;
+    }
+
+    /** Returns what is broken, with the moves that lead there; or null. */
+    private static String run(Setup setup, Set<JobRule> removed, int seed) {
+        SplittableRandom random = new SplittableRandom(seed);
+        // some runs are calm and get far, others have a fault at each turn
+        int calm = 2 << random.nextInt(6);
+        JobWorld world = new JobWorld(setup, new Bounds(3, MOVES, MOVES, MOVES), removed);
+        List<Move> made = new ArrayList<>();
+        while (made.size() < MOVES && world.violation == null) {
+            List<Move> moves = world.moves();
+            Move move = moves.get(random.nextInt(moves.size()));
+            if (move.kind().compareTo(JobWorld.Kind.TICK) <= 0 || random.nextInt(calm) == 0) {
+                world.make(move);
+                made.add(move);
+            }
+        }
+        world.recover();
+        return world.violation == null ? null : world.violation + ", with seed " + seed + " of " + setup + ": " + made;
+    }
+
+    @ParameterizedTest
+    @MethodSource("setups")
+    void promisesHold(Setup setup) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            assertThat(run(setup, Set.of(), seed)).isNull();
+        }
+    }
+
+    /** {@link JobSearchTest} finds the rare case of the remaining rule. */
+    @ParameterizedTest
+    @CsvSource({
+        "TAKE_BEFORE_WORK, a slot begins twice",
+        "TOKENS_RISE, a token decreases",
+        "ONLY_OWN_OPEN_SLOT, a slot begins twice",
+        "GAP_ENDS, a slot begins twice",
+        "LOCK_BEFORE_TAKE, two runs overlap",
+        "HEARTBEAT_CHANGES_ROW, two runs overlap",
+        "LIMIT_OF_HOLDER, two runs overlap",
+        "FAILURE_LEAVES_OPEN, a slot is lost",
+        "OUTBID_ONLY_WHEN_LATE, the group outbids"
+    })
+    void eachRuleIsNeeded(JobRule rule, String broken) {
+        for (int seed = 0; seed < 5_000; seed++) {
+            for (Setup setup : setups()) {
+                String found = run(setup, Set.of(rule), seed);
+                if (found != null && found.startsWith(broken)) {
+                    return;
+                }
+            }
+        }
+        throw new AssertionError("nothing breaks without " + rule);
+    }
+}

@@ -1,0 +1,379 @@
+package dev.regente.election.schedule.kernel;
+
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The kernels of one job on a few nodes, their store, and everything that can happen to them, in virtual time. A second of the wall clock
+ * is a millisecond of the monotonic one, so that small silence limits keep a search small. A leader never learns that it was replaced,
+ * unless that is chosen. A call of the store that fails has taken effect before, or never does.
+ */
+final class JobWorld {
+    static final int START = 100;
+
+    /**
+     * What is checked.
+     *
+     * @param period of the schedule, in seconds
+     * @param movesToGroup whether the last node leads an election of its own, whose tokens may equal those of the others
+     * @param skews the errors that a clock can have, in seconds
+     */
+    record Setup(Mode mode, boolean repeats, int catchUp, int period, boolean movesToGroup, List<Integer> skews) {}
+
+    /** How much may happen. Pauses, crashes, lost messages, failed work and wrong clocks are faults. */
+    record Bounds(int nodes, int seconds, int elections, int faults) {}
+
+    enum Kind {
+        POLL,
+        STEP,
+        HEARTBEAT,
+        END_WORK,
+        TICK,
+        ELECT,
+        STEP_DOWN,
+        PAUSE,
+        CRASH,
+        LOSE_REQUEST,
+        LOSE_ANSWER,
+        FAIL_WORK,
+        LOSE_ANSWER_TO_COMMIT,
+        SET_CLOCK;
+
+        boolean isFault() {
+            return compareTo(PAUSE) >= 0;
+        }
+    }
+
+    record Move(Kind kind, int node, int skew) {
+        @Override
+        public String toString() {
+            return kind + (kind == Kind.TICK ? "" : " n" + node) + (kind == Kind.SET_CLOCK ? " " + skew : "");
+        }
+    }
+
+    private record Begin(long token, boolean wasSilent) {}
+
+    private final Setup setup;
+    private final Bounds bounds;
+    private final Set<JobRule> removed;
+    private final DueSlots slots;
+    private final Map<Key, Row> store = new LinkedHashMap<>();
+    private final List<Node> nodes = new ArrayList<>();
+    private final Map<Instant, Begin> begun = new LinkedHashMap<>();
+    private final List<Instant> committed = new ArrayList<>();
+    private int time = START;
+    private int elections;
+    private int faults;
+    private int processes;
+    private long lastToken = 1;
+    private long tokenOfLastTake;
+    /** The node that is in the middle of a poll and not paused; or null. */
+    private Node active;
+
+    /** What is broken, or null. */
+    String violation;
+
+    private final class Node implements JobNotices {
+        final int id;
+        final int limit;
+        RunLock lock;
+        SlotKernel kernel;
+        long token;
+        int skew;
+        boolean isPolling;
+        /** What the process has seen before its next step. It may be paused in between. */
+        long seenToken;
+
+        int seenTime;
+        Step.Work work;
+        int lastHeartbeat;
+        boolean wasSilent;
+        boolean isSlotLate;
+
+        Node(int id) {
+            this.id = id;
+            this.limit = id == 0 ? 2 : 1;
+            start();
+        }
+
+        void start() {
+            lock = new RunLock(++processes, true, this, removed);
+            kernel = new SlotKernel(slots, Instant.ofEpochSecond(time + skew), lock, this, removed);
+            isPolling = false;
+            work = null;
+        }
+
+        boolean leadsGroup() {
+            return setup.movesToGroup() && id == bounds.nodes() - 1;
+        }
+
+        @Override
+        public void needsTokenAbove(long stored, long own) {
+            check(
+                    !leadsGroup() || isSlotLate || !setup.skews().isEmpty(),
+                    "the group outbids a leader that is on time");
+            if (elections < bounds.elections()) {
+                elections++;
+                token = leadsGroup() ? stored + 1 : (lastToken = Math.max(lastToken, stored) + 1);
+            }
+        }
+    }
+
+    JobWorld(Setup setup, Bounds bounds, Set<JobRule> removed) {
+        this.setup = setup;
+        this.bounds = bounds;
+        this.removed = removed;
+        int period = setup.period();
+        this.slots = new DueSlots(after -> Instant.ofEpochSecond((after.getEpochSecond() / period + 1) * period));
+        for (int id = 0; id < bounds.nodes(); id++) {
+            nodes.add(new Node(id));
+            nodes.get(id).token = id == 0 || nodes.get(id).leadsGroup() ? 1 : 0;
+        }
+        finishPoll(nodes.get(0));
+        time = START + period;
+    }
+
+    private void check(boolean holds, String otherwise) {
+        violation = holds || violation != null ? violation : otherwise;
+    }
+
+    /** Whether no node is in the middle of a poll, unless it is paused or works. */
+    boolean isAtRest() {
+        return active == null;
+    }
+
+    /** Returns all that can happen next. */
+    List<Move> moves() {
+        List<Move> moves = new ArrayList<>();
+        if (active != null) {
+            add(moves, active, Kind.STEP, Kind.PAUSE, Kind.CRASH, Kind.LOSE_REQUEST, Kind.LOSE_ANSWER);
+            return moves;
+        }
+        for (Node node : nodes) {
+            if (node.work != null) {
+                add(moves, node, Kind.END_WORK, Kind.FAIL_WORK, Kind.CRASH);
+                if (setup.mode() != Mode.PLAIN) {
+                    add(moves, node, Kind.LOSE_ANSWER_TO_COMMIT);
+                }
+            } else {
+                add(moves, node, Kind.POLL);
+            }
+            if (node.lock.needsHeartbeats() && node.lastHeartbeat < time) {
+                add(moves, node, Kind.HEARTBEAT);
+            }
+            if (elections < bounds.elections()) {
+                add(moves, node, node.token == 0 || node.token < lastToken ? Kind.ELECT : Kind.STEP_DOWN);
+            }
+            for (int skew : faults < bounds.faults() ? setup.skews() : List.<Integer>of()) {
+                if (skew != node.skew) {
+                    moves.add(new Move(Kind.SET_CLOCK, node.id, skew));
+                }
+            }
+        }
+        if (time < START + setup.period() + bounds.seconds()) {
+            moves.add(new Move(Kind.TICK, 0, 0));
+        }
+        return moves;
+    }
+
+    private void add(List<Move> moves, Node node, Kind... kinds) {
+        for (Kind kind : kinds) {
+            if (!kind.isFault() || faults < bounds.faults()) {
+                moves.add(new Move(kind, node.id, 0));
+            }
+        }
+    }
+
+    void make(Move move) {
+        Node node = nodes.get(move.node());
+        faults += move.kind().isFault() ? 1 : 0;
+        switch (move.kind()) {
+            case POLL -> beginPoll(node);
+            case STEP, LOSE_REQUEST, LOSE_ANSWER -> step(node, move.kind());
+            case HEARTBEAT -> heartbeat(node);
+            case END_WORK, FAIL_WORK, LOSE_ANSWER_TO_COMMIT -> endWork(node, move.kind());
+            case TICK -> tick();
+            case ELECT, STEP_DOWN -> {
+                elections++;
+                node.token = move.kind() == Kind.STEP_DOWN ? 0 : node.leadsGroup() ? node.token + 1 : ++lastToken;
+            }
+            case PAUSE -> active = null;
+            case CRASH -> {
+                active = null;
+                node.token = 0;
+                node.start();
+            }
+            case SET_CLOCK -> node.skew = move.skew();
+        }
+    }
+
+    private void tick() {
+        time++;
+        nodes.forEach(node -> node.wasSilent |= node.lock.needsHeartbeats() && time - node.lastHeartbeat >= node.limit);
+    }
+
+    /** Also ends a pause. */
+    private void beginPoll(Node node) {
+        active = node;
+        if (!node.isPolling) {
+            node.isPolling = true;
+            node.isSlotLate =
+                    store.get(Key.LAST) instanceof Run last && last.slot().getEpochSecond() + setup.period() < time;
+            node.kernel.beginPoll(
+                    new JobSettings(
+                            setup.mode(), setup.repeats(), setup.catchUp(), node.limit, false, node.leadsGroup()),
+                    Instant.ofEpochSecond(time + node.skew));
+            look(node);
+        }
+    }
+
+    /** Also clears what the next poll overwrites, so that the search sees equal states as equal. */
+    private void endPoll(Node node) {
+        active = null;
+        node.kernel.beginPoll(null, Instant.EPOCH);
+        node.isPolling = false;
+        node.isSlotLate = false;
+        node.wasSilent = false;
+        node.seenToken = 0;
+        node.seenTime = 0;
+        node.lastHeartbeat = 0;
+    }
+
+    private void look(Node node) {
+        node.seenToken = node.token;
+        node.seenTime = time;
+    }
+
+    private void step(Node node, Kind how) {
+        Step step = node.kernel.next(node.seenToken, node.seenTime);
+        if (step == null) {
+            endPoll(node);
+            return;
+        } else if (step instanceof Step.Work work) {
+            beginWork(node, work);
+        } else if (how == Kind.STEP && step instanceof Step.Read read) {
+            read.answer().accept(store.get(read.key()));
+        } else if (how == Kind.STEP && step instanceof Step.Replace write) {
+            write.answer().accept(replace(node, write.key(), write.expected(), write.next()));
+        } else {
+            if (how == Kind.LOSE_ANSWER && step instanceof Step.Replace write) {
+                replace(node, write.key(), write.expected(), write.next());
+            }
+            node.kernel.storeFailed();
+        }
+        look(node);
+    }
+
+    private boolean replace(Node node, Key key, Row expected, Row next) {
+        if (!Objects.equals(store.get(key), expected)) {
+            return false;
+        }
+        store.put(key, next);
+        if (next instanceof Lock) {
+            node.lastHeartbeat = time;
+            node.wasSilent &= node.lock.needsHeartbeats();
+        }
+        return true;
+    }
+
+    private void heartbeat(Node node) {
+        Lock stored = (Lock) store.get(Key.LOCK);
+        Lock next = node.lock.heartbeat(stored);
+        if (next != null) {
+            replace(node, Key.LOCK, stored, next);
+        }
+    }
+
+    private void beginWork(Node node, Step.Work work) {
+        node.work = work;
+        active = null;
+        Begin first = begun.put(work.run().slot(), new Begin(work.run().token(), node.wasSilent));
+        // The known limit of a move: both elections have the same token, one leader is paused beyond its silence limit
+        // just before
+        // a take, and the other takes that write for its own, whose request was lost.
+        boolean isKnownLimit = first != null
+                && setup.movesToGroup()
+                && first.token() == work.run().token()
+                && first.wasSilent();
+        check(first == null || setup.repeats() || setup.mode() != Mode.PLAIN || isKnownLimit, "a slot begins twice");
+        for (Node other : nodes) {
+            check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
+        }
+        // a run that was silent may begin long after its take; in a transaction, the take comes with the commit
+        if (work.key().equals(Key.LAST) && !node.wasSilent && setup.mode() != Mode.IN_TRANSACTION) {
+            check(work.run().token() >= tokenOfLastTake, "a token decreases");
+            tokenOfLastTake = work.run().token();
+        }
+    }
+
+    private void endWork(Node node, Kind how) {
+        Step.Work work = node.work;
+        Outcome outcome = how == Kind.END_WORK ? Outcome.ENDED : Outcome.UNFINISHED;
+        if (setup.mode() != Mode.PLAIN) {
+            Run expected = setup.mode() == Mode.EXACTLY_ONCE ? work.run() : work.before();
+            boolean commits = how != Kind.FAIL_WORK
+                    && replace(node, work.key(), expected, work.run().asDone());
+            if (commits) {
+                commit(work.run().slot());
+            }
+            Outcome failed = setup.mode() == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
+            outcome = commits && how == Kind.END_WORK ? Outcome.COMMITTED : failed;
+        }
+        node.work = null;
+        node.kernel.workEnded(outcome, Duration.ZERO);
+        active = node;
+        look(node);
+    }
+
+    private boolean givesUpNone() {
+        return setup.mode() == Mode.EXACTLY_ONCE && setup.catchUp() == DueSlots.MOST_COUNTED;
+    }
+
+    private void commit(Instant slot) {
+        check(!committed.contains(slot), "a slot commits twice");
+        committed.add(slot);
+        // a clock that is behind can make a new job begin earlier
+        boolean isInOrder = committed.size() == 1
+                ? slot.getEpochSecond() <= START + setup.period()
+                : slot.equals(slots.next(committed.get(committed.size() - 2)));
+        check(!givesUpNone() || isInOrder, "a slot is lost");
+    }
+
+    private void finishPoll(Node node) {
+        do {
+            if (node.work != null) {
+                endWork(node, Kind.END_WORK);
+            }
+            beginPoll(node);
+            while (active != null) {
+                step(node, Kind.STEP);
+            }
+        } while (node.isPolling);
+    }
+
+    /** Lets all nodes die but a new leader with the right time, which must then get to the present slot. */
+    void recover() {
+        Node leader = nodes.get(0);
+        long highest = nodes.stream().mapToLong(node -> node.token).max().orElse(0);
+        nodes.forEach(Node::start);
+        leader.skew = 0;
+        leader.token = Math.max(highest, 1_000_000);
+        int ahead = setup.skews().stream().max(Integer::compare).orElse(0);
+        for (int end = time + ahead + 3 * setup.period() + 3; time < end; tick()) {
+            finishPoll(leader);
+        }
+        Instant due = Instant.ofEpochSecond((time - 1) / setup.period() * (long) setup.period());
+        check(setup.mode() == Mode.PLAIN ? begun.containsKey(due) : committed.contains(due), "the job stands still");
+    }
+}
