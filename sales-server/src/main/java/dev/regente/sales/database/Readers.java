@@ -61,10 +61,8 @@ final class Readers {
 
     /** Closes the idle connections. */
     void close() {
-        Statements reader = idle.poll();
-        while (reader != null) {
+        for (Statements reader = idle.poll(); reader != null; reader = idle.poll()) {
             reader.close();
-            reader = idle.poll();
         }
     }
 }

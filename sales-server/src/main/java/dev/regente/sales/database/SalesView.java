@@ -75,10 +75,7 @@ public class SalesView {
 
     /** Returns the index of the last log entry in this state. */
     public long applied() {
-        return statements
-                .meta("applied")
-                .map(Long::parseLong)
-                .orElseThrow(() -> new DatabaseException("the database has lost its applied index"));
+        return statements.applied();
     }
 
     /** Returns the newest layout of the entries in this state, see {@link CommandCodec}. */
@@ -154,12 +151,7 @@ public class SalesView {
 
     /** The sum refunded for returned goods of this sale, in cents. */
     public long returned(String sale) {
-        return statements
-                .first(
-                        "SELECT COALESCE(-SUM(cents), 0) FROM sales WHERE original = ? AND voided_by IS NULL",
-                        row -> row.getLong(1),
-                        sale)
-                .orElse(0L);
+        return statements.number("SELECT -SUM(cents) FROM sales WHERE original = ? AND voided_by IS NULL", sale);
     }
 
     // ---- imports
@@ -199,17 +191,14 @@ public class SalesView {
     public boolean isRecordedAgain(String id, Sale.Voiding voided) {
         String content = "SELECT date, store, seller, sales.cents, product FROM sales"
                 + " JOIN import_parts ON seq BETWEEN first_seq AND last_seq ";
-        return statements
-                .first(
-                        content + "WHERE import_id = ? AND voided_at = ? INTERSECT " + content
-                                + "JOIN imports ON imports.id = import_id"
-                                + " WHERE import_id <> ? AND at_millis >= ? AND sales.voided_by IS NULL LIMIT 1",
-                        row -> true,
-                        id,
-                        voided.atMillis(),
-                        id,
-                        voided.atMillis())
-                .isPresent();
+        return statements.any(
+                content + "WHERE import_id = ? AND voided_at = ? INTERSECT " + content
+                        + "JOIN imports ON imports.id = import_id"
+                        + " WHERE import_id <> ? AND at_millis >= ? AND sales.voided_by IS NULL LIMIT 1",
+                id,
+                voided.atMillis(),
+                id,
+                voided.atMillis());
     }
 
     /** The first sales of an import with this void; if it is empty, the first valid sales. */
@@ -444,9 +433,7 @@ public class SalesView {
 
     /** The sequence number of the last sale; 0 if there is none. */
     public long lastSeq() {
-        return statements
-                .first("SELECT COALESCE(MAX(seq), 0) FROM sales", row -> row.getLong(1))
-                .orElse(0L);
+        return statements.number("SELECT MAX(seq) FROM sales");
     }
 
     /** The audit trail before this log entry, the latest first. */

@@ -55,8 +55,7 @@ public final class StateCopy {
 
     /** Returns the defects of a state: damage of the file, and totals that do not add up. Empty if there are none. */
     public static List<String> faults(Path file) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
-                Statements reading = new Statements(connection)) {
+        try (Statements reading = open(file)) {
             List<String> faults = new ArrayList<>(reading.all("PRAGMA integrity_check(10)", row -> row.getString(1)));
             faults.remove("ok");
             if (faults.isEmpty()) {
@@ -82,8 +81,7 @@ public final class StateCopy {
 
     /** Returns the log position of a copy. */
     public static Position position(Path copy) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-                Statements reading = new Statements(connection)) {
+        try (Statements reading = open(copy)) {
             return StateFile.position(reading);
         } catch (SQLException e) {
             throw new DatabaseException("cannot read " + copy, e);
@@ -92,10 +90,8 @@ public final class StateCopy {
 
     /** Returns the note on the members of the cluster in a backup; empty if it has none. */
     public static String members(Path copy) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-                Statements reading = new Statements(connection)) {
-            return reading.first("SELECT value FROM meta WHERE name = 'members'", row -> row.getString(1))
-                    .orElse("");
+        try (Statements reading = open(copy)) {
+            return reading.meta("members").orElse("");
         } catch (SQLException e) {
             throw new DatabaseException("cannot read " + copy, e);
         }
@@ -103,8 +99,7 @@ public final class StateCopy {
 
     /** Replaces the note on the members of the cluster in a backup; an empty one deletes it. */
     public static void noteMembers(Path copy, String note) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-                Statements writing = new Statements(connection)) {
+        try (Statements writing = open(copy)) {
             writing.run("DELETE FROM meta WHERE name = 'members'");
             if (!note.isEmpty()) {
                 writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
@@ -116,8 +111,7 @@ public final class StateCopy {
 
     /** Ends all sessions in a backup: some may have been ended after it was written. */
     public static void endSessions(Path copy) {
-        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
-                Statements writing = new Statements(connection)) {
+        try (Statements writing = open(copy)) {
             writing.run("DELETE FROM sessions");
         } catch (SQLException e) {
             throw new DatabaseException("cannot end the sessions in " + copy, e);
@@ -140,5 +134,9 @@ public final class StateCopy {
         } catch (SQLException e) {
             throw new DatabaseException("cannot take over " + copy, e);
         }
+    }
+
+    private static Statements open(Path file) throws SQLException {
+        return new Statements(DriverManager.getConnection("jdbc:sqlite:" + file));
     }
 }

@@ -53,8 +53,7 @@ final class StateFile {
      * @throws DatabaseException if it belongs to another program version or to another node
      */
     static void prepare(Path file, String node, Statements statements) {
-        int version =
-                statements.first("PRAGMA user_version", row -> row.getInt(1)).orElse(0);
+        long version = statements.number("PRAGMA user_version");
         if (version > SCHEMA) {
             throw new DatabaseException(
                     file + " was written by a newer program (schema " + version + ", this one knows " + SCHEMA + ")");
@@ -82,10 +81,7 @@ final class StateFile {
     }
 
     static Position position(Statements reading) {
-        return new Position(
-                Long.parseLong(reading.meta("applied_term").orElse("0")),
-                Long.parseLong(reading.meta("applied")
-                        .orElseThrow(() -> new DatabaseException("the database has lost its applied index"))));
+        return new Position(Long.parseLong(reading.meta("applied_term").orElse("0")), reading.applied());
     }
 
     /** Returns the log position of the last snapshot installed from another node; START if there was none. */

@@ -64,12 +64,23 @@ final class Statements implements AutoCloseable {
     }
 
     <T> Optional<T> first(String sql, Row<T> row, Object... values) {
-        List<T> found = all(sql, row, values);
-        return found.isEmpty() ? Optional.empty() : Optional.of(found.get(0));
+        return all(sql, row, values).stream().findFirst();
     }
 
-    boolean any(String sql) {
-        return first(sql, row -> Boolean.TRUE).isPresent();
+    boolean any(String sql, Object... values) {
+        return first(sql, row -> Boolean.TRUE, values).isPresent();
+    }
+
+    /** Returns the number that a query finds; 0 if there is none. */
+    long number(String sql, Object... values) {
+        return first(sql, row -> row.getLong(1), values).orElse(0L);
+    }
+
+    /** Returns the index of the last log entry in the state. */
+    long applied() {
+        return meta("applied")
+                .map(Long::parseLong)
+                .orElseThrow(() -> new DatabaseException("the database has lost its applied index"));
     }
 
     /** Returns a value from the table {@code meta}. */

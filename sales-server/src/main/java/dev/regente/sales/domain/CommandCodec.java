@@ -101,15 +101,11 @@ public final class CommandCodec {
                     .with("by", c.by().map(Cpf::digits).orElse(""))
                     .with("at", c.atMillis());
         } else if (command instanceof Command.VoidSale c) {
-            return Value.rec("void-sale")
-                    .with("sale", c.sale())
-                    .with("by", c.by().by().digits())
-                    .with("reason", c.by().reason())
-                    .with("at", c.by().atMillis());
+            return voiding(Value.rec("void-sale").with("sale", c.sale()), c.by());
         } else if (command instanceof Command.VoidImport c) {
-            return importChange("void-import", c.source(), c.by());
+            return voiding(Value.rec("void-import").with("import", c.source()), c.by());
         } else if (command instanceof Command.RestoreImport c) {
-            return importChange("restore-import", c.source(), c.by());
+            return voiding(Value.rec("restore-import").with("import", c.source()), c.by());
         } else if (command instanceof Command.AddChain c) {
             return Value.rec("add-chain")
                     .with("chain", chain(c.chain()))
@@ -130,12 +126,8 @@ public final class CommandCodec {
         }
     }
 
-    private static Value.Rec importChange(String name, String source, Sale.Voiding by) {
-        return Value.rec(name)
-                .with("import", source)
-                .with("by", by.by().digits())
-                .with("reason", by.reason())
-                .with("at", by.atMillis());
+    private static Value.Rec voiding(Value.Rec rec, Sale.Voiding by) {
+        return rec.with("by", by.by().digits()).with("reason", by.reason()).with("at", by.atMillis());
     }
 
     private static Sale.Voiding voiding(Value.Rec rec) {

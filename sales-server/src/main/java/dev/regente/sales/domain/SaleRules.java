@@ -10,14 +10,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The rules of {@link SalesMachine} for single sales, batches, and voiding a sale. */
-final class SaleRules {
+record SaleRules(SalesState state) {
     private static final int MAX_FAULTS = 100;
-
-    private final SalesState state;
-
-    SaleRules(SalesState state) {
-        this.state = state;
-    }
 
     Decision record(Command.RecordSale command) {
         Sale sale = command.sale();

@@ -9,15 +9,9 @@ import java.util.Optional;
  * The rules of {@link SalesMachine} for voiding and restoring whole imports. Each command changes a limited number of
  * sales, so that no log entry blocks a node for long. Sales that were voided individually stay as they are.
  */
-public final class SalesImports {
+public record SalesImports(SalesState state) {
     /** The most sales that one command changes. */
     public static final int STEP = 2000;
-
-    private final SalesState state;
-
-    SalesImports(SalesState state) {
-        this.state = state;
-    }
 
     /** Records that these sales belong to an import. */
     static void add(SalesState state, Command.RecordBatch batch, Command.Source source, List<Sale> sales) {

@@ -23,20 +23,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /** Routes for imports, and for batches: all sales or none. Repeating a batch is harmless. */
-final class BatchRoutes {
+record BatchRoutes(Services services, Api api) {
     private static final int MAX_FAULTS = 100;
     private static final int MAX_IMPORTS = 200;
     private static final String[] FIELDS = {
         "id", "seller", "store", "amount", "date", "product", "note", "payment", "customer", "returned", "original"
     };
-
-    private final Services services;
-    private final Api api;
-
-    BatchRoutes(Services services, Api api) {
-        this.services = services;
-        this.api = api;
-    }
 
     /**
      * {@code POST /api/batches {id, import?, file?, sales: [{id, seller?, store, amount, ...}]}}, each sale with the

@@ -16,8 +16,12 @@ record Caller(User user, Value.Bytes session) {
 
     /** The SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
     static Value.Bytes hash(String token) {
+        return Value.of(sha256(token.getBytes(StandardCharsets.UTF_8)));
+    }
+
+    static byte[] sha256(byte[] bytes) {
         try {
-            return Value.of(MessageDigest.getInstance("SHA-256").digest(token.getBytes(StandardCharsets.UTF_8)));
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("every Java platform has SHA-256", e);
         }

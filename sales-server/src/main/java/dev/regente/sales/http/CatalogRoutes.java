@@ -9,12 +9,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /** Routes for chains and stores. */
-final class CatalogRoutes {
-    private final Api api;
-
-    CatalogRoutes(Api api) {
-        this.api = api;
-    }
+record CatalogRoutes(Api api) {
 
     /** {@code GET /api/chains}. */
     CompletionStage<Reply> chains(Exchange exchange) {

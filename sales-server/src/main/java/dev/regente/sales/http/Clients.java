@@ -6,18 +6,13 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Tells the clients of a node apart, for limits. */
-final class Clients {
+/**
+ * Tells the clients of a node apart, for limits.
+ *
+ * @param proxies where proxies run whose {@code X-Forwarded-For} is believed
+ */
+record Clients(SalesLog log, List<AddressRange> proxies) {
     private static final int NETWORK_BYTES = 8;
-
-    private final SalesLog log;
-    private final List<AddressRange> proxies;
-
-    /** @param proxies where proxies run whose {@code X-Forwarded-For} is believed */
-    Clients(SalesLog log, List<AddressRange> proxies) {
-        this.log = log;
-        this.proxies = proxies;
-    }
 
     /** Whether another node forwarded the request. That node has applied the limits of its clients. */
     boolean isForwardedByNode(Exchange exchange) {

@@ -10,21 +10,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 /** {@code POST /api/demo/...}, only with {@code --demo-controls}. A node forwards a request to its target, once. */
-final class DemoRoutes {
+record DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
     private static final int MAX_PAUSE_SECONDS = 60;
 
     /** The delay before the process ends, so that the response is sent first. */
     private static final long RESPONSE_MILLIS = 100;
-
-    private final SalesLog log;
-    private final DemoControls demo;
-    private final Forwarding forwarding;
-
-    DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
-        this.log = log;
-        this.demo = demo;
-        this.forwarding = forwarding;
-    }
 
     void addTo(Routes routes) {
         routes.post("/api/demo/pause", this::pause)

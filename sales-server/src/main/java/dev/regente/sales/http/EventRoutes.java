@@ -113,10 +113,7 @@ final class EventRoutes implements AutoCloseable {
         // reconnecting
         listener.send("id: " + from + "\n"
                 + event("cluster", NodeRoutes.describe(services.log().status())));
-        for (RecentEvents.Line line : services.recentEvents().after(0, 20)) {
-            listener.send(event("election", NodeRoutes.eventJson(line)));
-            listener.lastElectionEvent = line.number();
-        }
+        sendElectionEvents(listener, 20);
         listeners.add(listener);
         if (listener.done().isDone()) {
             listeners.remove(listener);
@@ -164,16 +161,20 @@ final class EventRoutes implements AutoCloseable {
             if (!cluster.isEmpty()) {
                 listener.send(cluster);
             }
-            for (RecentEvents.Line line : services.recentEvents().after(listener.lastElectionEvent, 50)) {
-                listener.send(event("election", NodeRoutes.eventJson(line)));
-                listener.lastElectionEvent = line.number();
-            }
+            sendElectionEvents(listener, 50);
             if (listener.managerSession.isPresent() && !isValid(listener.managerSession.get())) {
                 // when it reconnects, the response says why it receives no more sales
                 listener.close();
             } else if (listener.managerSession.isPresent() && listener.hasRoom()) {
                 sendSales(listener);
             }
+        }
+    }
+
+    private void sendElectionEvents(EventListener listener, int limit) {
+        for (RecentEvents.Line line : services.recentEvents().after(listener.lastElectionEvent, limit)) {
+            listener.send(event("election", NodeRoutes.eventJson(line)));
+            listener.lastElectionEvent = line.number();
         }
     }
 

@@ -125,8 +125,8 @@ final class ImportRoutes {
                                 unchecked(() -> compare(found, question, new VisibleSales(view, caller, limits)))))
                 .thenApplyAsync(found -> Reply.ok(unchecked(() -> ImportPreview.describe(found, question))), workers)
                 .exceptionally(failure -> {
-                    if (Problem.cause(failure) instanceof Unusable unusable) {
-                        return Reply.ok(ImportPreview.describe((UnusableFile) unusable.getCause()));
+                    if (Problem.cause(failure) instanceof UnusableFile unusable) {
+                        return Reply.ok(ImportPreview.describe(unusable));
                     }
                     throw new CompletionException(Problem.cause(failure));
                 });
@@ -140,16 +140,9 @@ final class ImportRoutes {
         try {
             return step.run();
         } catch (UnusableFile e) {
-            throw new Unusable(e);
+            throw new CompletionException(e);
         } catch (IOException e) {
-            throw new Unusable(new UnusableFile("file-workbook"));
-        }
-    }
-
-    /** Carries an {@link UnusableFile} through a stage. */
-    private static final class Unusable extends RuntimeException {
-        Unusable(UnusableFile cause) {
-            super(cause);
+            throw new CompletionException(new UnusableFile("file-workbook"));
         }
     }
 

@@ -66,24 +66,14 @@ final class Metrics {
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
-        acknowledged = Counter.builder("regente.sales.acknowledged")
-                .description("Sales answered with 201")
-                .register(registry);
-        repeats = Counter.builder("regente.sales.repeated")
-                .description("Sales answered with 200, as repeats")
-                .register(registry);
+        acknowledged = counter("regente.sales.acknowledged", "Sales answered with 201");
+        repeats = counter("regente.sales.repeated", "Sales answered with 200, as repeats");
         EXPORTED_REASONS.forEach(this::problemCounter);
         for (String limit : List.of("session", "address", "login")) {
-            Counter.builder(LIMITED)
-                    .description("Requests refused because there were too many")
-                    .tag("limit", limit)
-                    .register(registry);
+            counter(LIMITED, "Requests refused because there were too many", "limit", limit);
         }
         for (String why : List.of("slow", "memory")) {
-            Counter.builder(DROPPED)
-                    .description("Connections ended because the client took or sent too slowly")
-                    .tag("why", why)
-                    .register(registry);
+            counter(DROPPED, "Connections ended because the client took or sent too slowly", "why", why);
         }
         gauge("regente.serving", "1 if this node serves as the coordinator", log, s -> s.serving() ? 1 : 0);
         gauge("regente.leader", "Deprecated: use regente_serving", log, s -> s.serving() ? 1 : 0);
@@ -163,11 +153,12 @@ final class Metrics {
         (repeat ? repeats : acknowledged).increment();
     }
 
+    private Counter counter(String name, String description, String... tags) {
+        return Counter.builder(name).description(description).tags(tags).register(registry);
+    }
+
     private Counter problemCounter(String reason) {
-        return Counter.builder("regente.refusals")
-                .description("Requests answered with a problem")
-                .tag("reason", reason)
-                .register(registry);
+        return counter("regente.refusals", "Requests answered with a problem", "reason", reason);
     }
 
     void countProblem(String reason) {

@@ -10,14 +10,8 @@ import java.util.stream.Stream;
  * Decides which web pages may send requests that change something. A browser sends the requests of any page from the
  * visitor's place in the network, and names the page's origin in the header {@code Origin}.
  */
-final class Origins {
+record Origins(Services services) {
     private static final List<String> READING = List.of("GET", "HEAD", "OPTIONS");
-
-    private final Services services;
-
-    Origins(Services services) {
-        this.services = services;
-    }
 
     /** The origins of the nodes of this cluster, as far as they are known. */
     List<String> known() {

@@ -5,8 +5,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -80,20 +78,12 @@ final class Pages {
      * shows no picture, or the kernels' own words instead of explanations.
      */
     private static Page loadFromViewer(String name) {
-        try (InputStream in = Pages.class.getResourceAsStream("/dev/regente/sim/view/" + name)) {
-            return page(in == null ? new byte[0] : in.readAllBytes(), TYPES.get("js"));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        String path = "/dev/regente/sim/view/" + name;
+        return page(Pages.class.getResource(path) == null ? new byte[0] : resource(Pages.class, path), TYPES.get("js"));
     }
 
     private static Page page(byte[] bytes, String type) {
-        try {
-            byte[] digest = MessageDigest.getInstance("SHA-256").digest(bytes);
-            return new Page(bytes, type, '"' + HexFormat.of().formatHex(digest, 0, 8) + '"');
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.sha256(bytes), 0, 8) + '"');
     }
 
     void addTo(Routes routes) {

@@ -3,7 +3,6 @@ package dev.regente.sales.http;
 import dev.regente.election.ElectionEvent;
 import java.time.Instant;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
@@ -45,12 +44,7 @@ public final class RecentEvents {
 
     /** The last {@code limit} events after this number that are still kept, the oldest first. */
     public synchronized List<Line> after(long number, int limit) {
-        List<Line> found = new ArrayList<>();
-        for (Line line : lines) {
-            if (line.number() > number) {
-                found.add(line);
-            }
-        }
-        return found.size() <= limit ? found : new ArrayList<>(found.subList(found.size() - limit, found.size()));
+        List<Line> found = lines.stream().filter(line -> line.number() > number).toList();
+        return found.subList(Math.max(0, found.size() - limit), found.size());
     }
 }

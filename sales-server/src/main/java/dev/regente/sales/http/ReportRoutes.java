@@ -15,18 +15,12 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** {@code GET /api/reports/...}: totals for managers. */
-final class ReportRoutes {
+record ReportRoutes(Api api) {
     private static final int MAX_SPANS = 4000;
     private static final int MAX_LINES = 100;
 
     private static final Map<String, SalesView.Of> FILTERS =
             Map.of("seller", SalesView.Of.SELLER, "store", SalesView.Of.STORE, "chain", SalesView.Of.CHAIN);
-
-    private final Api api;
-
-    ReportRoutes(Api api) {
-        this.api = api;
-    }
 
     /** The seller, store or chain to which a report is limited, or the whole network. */
     private record Subject(SalesView.Of of, String id) {

@@ -59,6 +59,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 streaks.get().isLimitReached(request.getConnectionMetaData().getId());
         String method = METHODS.contains(request.getMethod()) ? request.getMethod() : "other";
         Routes.Match match = routes.find(method, request.getHttpURI().getPath());
+        Routes.Endpoint endpoint = match.endpoint();
         Exchange exchange = new Exchange(request, response, slowClients, match);
         exchange.answered().whenComplete((all, failure) -> {
             metrics.recordRequest(method, match.pattern(), response.getStatus(), System.nanoTime() - startNanos);
@@ -82,13 +83,13 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         });
         try {
             if (filter.test(exchange)) {
-                if (match.maxBytes() > SalesHttp.MAX_BODY_BYTES) {
+                if (endpoint.maxBytes() > SalesHttp.MAX_BODY_BYTES) {
                     exchange.session();
                 }
-                if (request.getLength() > match.maxBytes()) {
-                    throw tooLarge(exchange, match);
+                if (request.getLength() > endpoint.maxBytes()) {
+                    throw tooLarge(exchange, endpoint);
                 }
-                readBody(exchange, request, match);
+                readBody(exchange, request, endpoint);
             }
         } catch (RuntimeException | StackOverflowError e) {
             sendProblem(exchange, e);
@@ -131,20 +132,20 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     // ---- the body
 
     /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem tooLarge(Exchange exchange, Routes.Match match) {
+    private static Problem tooLarge(Exchange exchange, Routes.Endpoint endpoint) {
         exchange.header("Connection", "close");
-        return Problem.of(413, "too-large", "this request has at most " + match.maxBytes() + " bytes");
+        return Problem.of(413, "too-large", "this request has at most " + endpoint.maxBytes() + " bytes");
     }
 
-    private void readBody(Exchange exchange, Request request, Routes.Match match) {
+    private void readBody(Exchange exchange, Request request, Routes.Endpoint endpoint) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
-        long expectedBytes = request.getLength() < 0 ? match.maxBytes() : request.getLength();
-        new BodyReader(request, expectedBytes, match.maxBytes(), bytes, whole -> {
-                    if (bytes.size() > match.maxBytes()) {
-                        sendProblem(exchange, tooLarge(exchange, match));
+        long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
+        new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
+                    if (bytes.size() > endpoint.maxBytes()) {
+                        sendProblem(exchange, tooLarge(exchange, endpoint));
                     } else if (whole) {
                         exchange.body(bytes.toByteArray());
-                        dispatch(exchange, match);
+                        dispatch(exchange, endpoint);
                     } else {
                         sendProblem(exchange, Problem.of(400, "cut-short", "the request ended before its body did"));
                     }
@@ -211,13 +212,13 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
 
     // ---- the route
 
-    private void dispatch(Exchange exchange, Routes.Match match) {
-        if (match.quick()) {
-            runRoute(exchange, match.route());
+    private void dispatch(Exchange exchange, Routes.Endpoint endpoint) {
+        if (endpoint.quick()) {
+            runRoute(exchange, endpoint.route());
             return;
         }
         try {
-            workers.execute(() -> runRoute(exchange, match.route()));
+            workers.execute(() -> runRoute(exchange, endpoint.route()));
         } catch (RejectedExecutionException e) {
             sendProblem(
                     exchange, Problem.retryLater(503, "busy", 1, "too many requests wait at this node; try another"));

@@ -32,7 +32,7 @@ final class Routes {
      * @param quick whether the route never blocks, and so runs on the thread that reads requests
      * @param maxBytes the size of the largest body
      */
-    private record Endpoint(Route route, boolean quick, long maxBytes) {
+    record Endpoint(Route route, boolean quick, long maxBytes) {
         Endpoint(Route route, boolean quick) {
             this(route, quick, SalesHttp.MAX_BODY_BYTES);
         }
@@ -55,18 +55,6 @@ final class Routes {
      * @param parameters the values of the placeholders
      */
     record Match(String pattern, Map<String, String> parameters, Endpoint endpoint) {
-        Route route() {
-            return endpoint.route();
-        }
-
-        boolean quick() {
-            return endpoint.quick();
-        }
-
-        /** The size of the largest body. */
-        long maxBytes() {
-            return endpoint.maxBytes();
-        }
 
         private static Match refusal(QuickRoute refusal) {
             return new Match(NONE, Map.of(), Endpoint.of(refusal));

@@ -49,28 +49,29 @@ final class Routing {
 
     /** A route that only the coordinator answers. */
     Routes.Route onCoordinator(Call call) {
-        return exchange -> route(new Request(exchange, call, false, false, System.nanoTime() + MAX_HOLD_NANOS));
+        return routed(call, false, false);
     }
 
     /** A route that only the coordinator answers, for requests with an id: done twice, they have the effect of one. */
     Routes.Route onCoordinatorOnce(Call call) {
-        return exchange -> route(new Request(exchange, call, false, true, System.nanoTime() + MAX_HOLD_NANOS));
+        return routed(call, false, true);
     }
 
     /** A route that a follower may answer, too, if the client accepts stale data. */
     Routes.Route onCoordinatorOrStale(Call call) {
-        return exchange -> route(new Request(
-                exchange, call, "true".equals(exchange.queryParam("stale")), true, System.nanoTime() + MAX_HOLD_NANOS));
+        return routed(call, true, true);
     }
 
     /** Like {@link #onCoordinatorOrStale}, but no second coordinator gets the request: it may be what stopped the first. */
     Routes.Route forUpload(Call call) {
-        return exchange -> route(new Request(
-                exchange,
-                call,
-                "true".equals(exchange.queryParam("stale")),
-                false,
-                System.nanoTime() + MAX_HOLD_NANOS));
+        return routed(call, true, false);
+    }
+
+    private Routes.Route routed(Call call, boolean mayBeStale, boolean isRepeatable) {
+        return exchange -> {
+            boolean acceptsStale = mayBeStale && "true".equals(exchange.queryParam("stale"));
+            return route(new Request(exchange, call, acceptsStale, isRepeatable, System.nanoTime() + MAX_HOLD_NANOS));
+        };
     }
 
     /** Answers the request, redirects or forwards it, or holds it until a coordinator is known. */

@@ -13,21 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Routes that record, show and void a sale. */
-final class SaleRoutes {
+record SaleRoutes(Services services, Api api, Metrics metrics) {
     private static final int MAX_PAYMENT = 40;
     private static final String[] FIELDS = {
         "id", "store", "amount", "date", "product", "note", "payment", "customer", "returned", "original"
     };
-
-    private final Services services;
-    private final Api api;
-    private final Metrics metrics;
-
-    SaleRoutes(Services services, Api api, Metrics metrics) {
-        this.services = services;
-        this.api = api;
-        this.metrics = metrics;
-    }
 
     /**
      * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}};

@@ -59,13 +59,6 @@ final class ServerRehearsal implements AutoCloseable {
     /** Released at each change in a node, so that waiting needs no polling. */
     private final Semaphore changed = new Semaphore(0);
 
-    /** The rehearsal did not finish, usually because the machine is busy. */
-    private static final class IncompleteRehearsal extends Exception {
-        IncompleteRehearsal(String reason) {
-            super(reason);
-        }
-    }
-
     private ServerRehearsal(Path directory, ZoneId zone, long deadlineNanos) {
         this.directory = directory;
         this.zone = zone;
@@ -114,14 +107,14 @@ final class ServerRehearsal implements AutoCloseable {
             try (ServerRehearsal rehearsal = new ServerRehearsal(directory, zone, deadlineNanos)) {
                 rehearsal.rehearse();
             }
-        } catch (IncompleteRehearsal | StartException | IOException | InterruptedException e) {
+        } catch (StartException | IOException | InterruptedException e) {
             throw new CompletionException(e.getMessage(), e);
         } finally {
             delete(directory);
         }
     }
 
-    private void rehearse() throws IOException, InterruptedException, StartException, IncompleteRehearsal {
+    private void rehearse() throws IOException, InterruptedException, StartException {
         for (int id = 1; id <= NODES; id++) {
             await(() -> true);
             nodes.add(SalesNode.start(settings(id), Optional.of(changed::release)));
@@ -143,7 +136,7 @@ final class ServerRehearsal implements AutoCloseable {
         send(coordinator(), "GET", "/api/cluster", manager, "");
     }
 
-    private void seed() throws InterruptedException, IncompleteRehearsal {
+    private void seed() throws IOException, InterruptedException {
         Value.Bytes seed = CommandCodec.encode(DemoData.seed(Passwords.hashNow(PASSWORD_COST, DemoData.PASSWORD)));
         CompletableFuture<Decision> seeded;
         do {
@@ -153,7 +146,7 @@ final class ServerRehearsal implements AutoCloseable {
     }
 
     /** Hands over the lead. If no node is ready to take it, the lead stays where it is. */
-    private void handOff() throws InterruptedException, IncompleteRehearsal {
+    private void handOff() throws IOException, InterruptedException {
         SalesNode leaving = coordinator();
         long token = leaving.log().status().token();
         CompletableFuture<HandOffResult> handedOff = leaving.election().handOff(0);
@@ -183,40 +176,40 @@ final class ServerRehearsal implements AutoCloseable {
                 "--preemption=manual");
     }
 
-    private SalesNode coordinator() throws InterruptedException, IncompleteRehearsal {
+    private SalesNode coordinator() throws IOException, InterruptedException {
         await(() -> nodes.stream().anyMatch(node -> node.log().serving()));
         return nodes.stream().filter(node -> node.log().serving()).findFirst().orElse(nodes.get(0));
     }
 
-    private void await(CompletableFuture<?> future) throws InterruptedException, IncompleteRehearsal {
+    private void await(CompletableFuture<?> future) throws IOException, InterruptedException {
         // the future returned by whenComplete would complete only after this callback has run
         CompletableFuture<?> unused = future.whenComplete((value, failure) -> changed.release());
         await(future::isDone);
     }
 
-    private void await(BooleanSupplier condition) throws InterruptedException, IncompleteRehearsal {
+    private void await(BooleanSupplier condition) throws IOException, InterruptedException {
         // checked first even if the condition already holds, so that no caller can loop for ever
         boolean inTime = System.nanoTime() - deadlineNanos < 0;
         while (inTime && !condition.getAsBoolean()) {
             inTime = changed.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         }
         if (!inTime) {
-            throw new IncompleteRehearsal(TOO_LONG);
+            throw new IOException(TOO_LONG);
         }
     }
 
-    private String logIn(String cpf) throws IOException, InterruptedException, IncompleteRehearsal {
+    private String logIn(String cpf) throws IOException, InterruptedException {
         String body = "{\"cpf\":\"" + cpf + "\",\"password\":\"" + DemoData.PASSWORD + "\"}";
         Matcher token = TOKEN.matcher(send(coordinator(), "POST", "/api/session", "", body));
         if (!token.find()) {
-            throw new IncompleteRehearsal("there is no token in the answer to a login");
+            throw new IOException("there is no token in the answer to a login");
         }
         return token.group(1);
     }
 
     /** Sends a request, and repeats it until a coordinator answers. */
     private String send(SalesNode node, String method, String path, String token, String body)
-            throws IOException, InterruptedException, IncompleteRehearsal {
+            throws IOException, InterruptedException {
         HttpRequest request = HttpRequest.newBuilder(
                         URI.create("http://127.0.0.1:" + node.httpPort() + path + "?forward=true"))
                 .timeout(Duration.ofNanos(Math.max(1, deadlineNanos - System.nanoTime())))
@@ -228,7 +221,7 @@ final class ServerRehearsal implements AutoCloseable {
             return send(coordinator(), method, path, token, body);
         }
         if (answer.statusCode() / 100 != 2) {
-            throw new IncompleteRehearsal(path + " answered " + answer.statusCode());
+            throw new IOException(path + " answered " + answer.statusCode());
         }
         return answer.body();
     }
