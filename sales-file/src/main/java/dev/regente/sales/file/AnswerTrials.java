@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the sum that an answer would record, by reading the file with that answer as the import would. */
-final class AnswerTrials {
+record AnswerTrials(FileContent content, SalesFile.Hints hints, Catalog catalog) {
     /** Each trial reads the whole file. */
     private static final int MAX_TRIALS = 12;
 
@@ -32,16 +32,6 @@ final class AnswerTrials {
             lines++;
             sum = sum.add(new BigDecimal(row.amount()));
         }
-    }
-
-    private final FileContent content;
-    private final SalesFile.Hints hints;
-    private final Catalog catalog;
-
-    AnswerTrials(FileContent content, SalesFile.Hints hints, Catalog catalog) {
-        this.content = content;
-        this.hints = hints;
-        this.catalog = catalog;
     }
 
     /** Returns the number and sum of the sales with each answer, except for answers that would record nothing. */

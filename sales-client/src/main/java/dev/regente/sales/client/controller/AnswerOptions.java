@@ -58,10 +58,10 @@ final class AnswerOptions {
     @Option(
             names = "--save-layout",
             description = "Keep the answers for all files with these headings; also with --dry-run.")
-    private boolean save;
+    boolean savesLayout;
 
     @Option(names = "--forget-layout", description = "Delete the saved answers for files with these headings.")
-    private boolean forget;
+    boolean forgetsLayout;
 
     /**
      * Returns the answers that the options give.
@@ -72,7 +72,7 @@ final class AnswerOptions {
         if (eachLine && oncePer != null) {
             throw new IllegalArgumentException("--once-per and --each-line contradict each other: give one");
         }
-        if (guess && save) {
+        if (guess && savesLayout) {
             throw new IllegalArgumentException("--guess cannot be saved: leave out --guess or --save-layout");
         }
         List<String> texts = new ArrayList<>();
@@ -91,13 +91,5 @@ final class AnswerOptions {
             texts.add(Answers.GUESS);
         }
         return Answers.NONE.and(texts);
-    }
-
-    boolean savesLayout() {
-        return save;
-    }
-
-    boolean forgetsLayout() {
-        return forget;
     }
 }

@@ -144,7 +144,7 @@ public final class ImportCommand extends SalesAction.Change {
     protected void run() throws SalesException {
         Answers given = givenAnswers();
         if (repeated.byId) {
-            boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout() || answerOptions.forgetsLayout();
+            boolean answered = !given.texts().isEmpty() || answerOptions.savesLayout || answerOptions.forgetsLayout;
             if (answered
                     || expectedTotal != null
                     || rejects != null
@@ -169,7 +169,7 @@ public final class ImportCommand extends SalesAction.Change {
                                 file,
                                 new SalesFile.Hints(sheet, encoding, null, store, seller).with(given),
                                 catalog,
-                                answerOptions.forgetsLayout()));
+                                answerOptions.forgetsLayout));
         showBadLines(summary.bad(), summary.badCount());
         if (dryRun || !hasBadLines()) {
             show(catalog, sales);
@@ -225,7 +225,7 @@ public final class ImportCommand extends SalesAction.Change {
                         () -> new FileSummary(today, client.session().manager(), bar::advance));
                 sales.requireCertain();
                 sales.requireTotal(expected);
-                if (answerOptions.savesLayout()) {
+                if (answerOptions.savesLayout) {
                     new ImportLayout(this).save(sales, hints.answers());
                 }
                 if (dryRun || !hasBadLines()) {
@@ -376,17 +376,11 @@ public final class ImportCommand extends SalesAction.Change {
     private SalesException importStopped(SalesException e) {
         int settled = importer.recorded() + importer.repeated();
         if (e.faults().isEmpty()) {
-            return new SalesException(
-                    SalesException.Kind.IMPORT_STOPPED,
-                    e.outcome(),
-                    e.status(),
-                    String.valueOf(settled),
-                    texts().reason(e));
+            return e.as(SalesException.Kind.IMPORT_STOPPED, String.valueOf(settled), texts().reason(e));
         }
         return settled > 0
-                ? new SalesException(SalesException.Kind.LINES_LEFT, e.outcome(), e.status(), String.valueOf(settled))
-                : new SalesException(
-                        SalesException.Kind.LINES_BAD, e.outcome(), e.status(), String.valueOf(bad.size()));
+                ? e.as(SalesException.Kind.LINES_LEFT, String.valueOf(settled))
+                : e.as(SalesException.Kind.LINES_BAD, String.valueOf(bad.size()));
     }
 
     private void showBadLines(List<BadLine> lines, int count) {

@@ -12,14 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The manager's menu: reports, voids and accounts. */
-final class ManagerScreen implements Menu.Screen {
-    private final SalesClient client;
-    private final Dialog dialog;
-
-    ManagerScreen(SalesClient client, Dialog dialog) {
-        this.client = client;
-        this.dialog = dialog;
-    }
+record ManagerScreen(SalesClient client, Dialog dialog) implements Menu.Screen {
 
     @Override
     public boolean show() throws SalesException, Dialog.EndOfInput {

@@ -11,7 +11,6 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,14 +149,12 @@ final class ClusterHttp {
         if (request.token() != null) {
             message.header("Authorization", "Bearer " + request.token());
         }
-        if (request.body() == null) {
-            message.method(request.method(), HttpRequest.BodyPublishers.noBody());
-        } else {
+        HttpRequest.BodyPublisher body = HttpRequest.BodyPublishers.noBody();
+        if (request.body() != null) {
             message.header("Content-Type", "application/json");
-            message.method(
-                    request.method(),
-                    HttpRequest.BodyPublishers.ofString(request.body().toString(), StandardCharsets.UTF_8));
+            body = HttpRequest.BodyPublishers.ofString(request.body().toString());
         }
+        message.method(request.method(), body);
         CompletableFuture<HttpResponse<byte[]>> answer =
                 http.sendAsync(message.build(), info -> new BoundedBody(MAX_REPLY_BYTES));
         try {

@@ -114,10 +114,8 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
         while (!left.isEmpty()) {
             try {
                 Receipt receipt = client.sellAll(new SaleBatch(left), importId, file);
-                // A repeated batch gets its first response again, in which no sale is new.
-                int already = receipt.repeated()
-                        ? left.size()
-                        : receipt.sale().path("repeated").asInt();
+
+                int already = receipt.recordedBefore(left.size());
                 repeated += already;
                 recorded += left.size() - already;
                 return;

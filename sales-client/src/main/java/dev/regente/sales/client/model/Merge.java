@@ -130,9 +130,7 @@ public final class Merge {
         while (!dryRun && !batch.isEmpty()) {
             try {
                 Receipt receipt = client.sellAll(new SaleBatch(List.copyOf(batch)), importId, file);
-                int already = receipt.repeated()
-                        ? batch.size()
-                        : receipt.sale().path("repeated").asInt();
+                int already = receipt.recordedBefore(batch.size());
                 present += already;
                 recorded += batch.size() - already;
                 batch.clear();

@@ -8,4 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
  * @param repeated whether an earlier attempt had already recorded it
  * @param sale the server's response: the sale or, for a batch, the number of new sales
  */
-public record Receipt(boolean repeated, JsonNode sale) {}
+public record Receipt(boolean repeated, JsonNode sale) {
+    /** Returns how many sales of a batch were not new. A repeated batch gets its first response again, but none of its sales is new. */
+    int recordedBefore(int batchSize) {
+        return repeated ? batchSize : sale.path("repeated").asInt();
+    }
+}

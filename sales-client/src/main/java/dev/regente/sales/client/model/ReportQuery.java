@@ -1,5 +1,7 @@
 package dev.regente.sales.client.model;
 
+import java.util.Locale;
+
 /**
  * A request for a report on recorded sales. Null stands for no limit.
  *
@@ -9,27 +11,21 @@ package dev.regente.sales.client.model;
 public record ReportQuery(Kind kind, String cpf, String store, String chain, String from, String to) {
     /** The reports that the server offers. */
     public enum Kind {
-        SELLER("seller"),
-        STORE("store"),
-        CHAIN("chain"),
-        NETWORK("network"),
-        BEST_SELLER("best-seller"),
-        BEST_STORE("best-store"),
-        BEST_CHAIN("best-chain"),
-        BY_DAY("by-day"),
-        BY_MONTH("by-month"),
-        PAYMENTS("payments"),
-        CUSTOMERS("customers");
-
-        private final String word;
-
-        Kind(String word) {
-            this.word = word;
-        }
+        SELLER,
+        STORE,
+        CHAIN,
+        NETWORK,
+        BEST_SELLER,
+        BEST_STORE,
+        BEST_CHAIN,
+        BY_DAY,
+        BY_MONTH,
+        PAYMENTS,
+        CUSTOMERS;
 
         /** Returns the name of this report in URLs and on the command line. */
         public String word() {
-            return word;
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
 
         /** Whether this report ranks sellers, stores or chains. */
@@ -49,7 +45,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
 
         @Override
         public String toString() {
-            return word;
+            return word();
         }
     }
 

@@ -104,6 +104,11 @@ public final class SalesException extends Exception {
         return notDone(Kind.FILE, file.toString(), SafeText.of(String.valueOf(why.getMessage())));
     }
 
+    /** Returns a failure of another kind, with the outcome and status of this one. */
+    public SalesException as(Kind other, String... otherArguments) {
+        return new SalesException(other, outcome, status, otherArguments);
+    }
+
     public Kind kind() {
         return kind;
     }

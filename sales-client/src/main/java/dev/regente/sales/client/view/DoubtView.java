@@ -11,17 +11,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Formats the questions about a file, each with the counts and sums that it is about, and the options that answer it. */
-public final class DoubtView {
+public record DoubtView(Texts texts) {
     private static final Pattern PLAIN_WORD = Pattern.compile("[\\w=./-]+");
 
     /** What a shell would expand between double quotes. */
     private static final Pattern EXPANDED = Pattern.compile("[\"`\\\\!]|\\$[^) ]");
-
-    private final Texts texts;
-
-    public DoubtView(Texts texts) {
-        this.texts = texts;
-    }
 
     /** Returns an answer as it is typed on a command line. */
     static String option(String answer) {

@@ -17,14 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /** Formats the summary of a file before its sales are recorded. */
-public final class ImportView {
+public record ImportView(Texts texts) {
     private static final int MAX_STORES = 30;
-
-    private final Texts texts;
-
-    public ImportView(Texts texts) {
-        this.texts = texts;
-    }
 
     /** Returns why a file cannot be read. */
     public String unusable(UnusableFile e) {

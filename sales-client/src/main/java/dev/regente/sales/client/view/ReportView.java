@@ -11,12 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Formats responses of the server as text for people. */
-public final class ReportView {
-    private final Texts texts;
-
-    public ReportView(Texts texts) {
-        this.texts = texts;
-    }
+public record ReportView(Texts texts) {
 
     /** Formats a report: a count and total, or the winners (all of them in a tie) and the ranking. */
     public String report(ReportQuery.Kind kind, JsonNode answer) {
@@ -34,7 +29,7 @@ public final class ReportView {
             return texts.text("report.empty");
         }
         String total = texts.text("report.total", count, money(answer, "total"));
-        String name = SafeText.of(answer.path("name").asText(""));
+        String name = safe(answer, "name");
         return name.isEmpty() ? total : name + ": " + total;
     }
 
@@ -57,7 +52,7 @@ public final class ReportView {
     }
 
     private String ranked(JsonNode entry) {
-        return ranked(SafeText.of(entry.path("name").asText("")), entry);
+        return ranked(safe(entry, "name"), entry);
     }
 
     private String ranked(String name, JsonNode entry) {
@@ -69,9 +64,12 @@ public final class ReportView {
     }
 
     private String span(JsonNode span) {
-        String month = SafeText.of(span.path("month").asText(""));
-        return ranked(
-                month.isEmpty() ? texts.day(SafeText.of(span.path("date").asText(""))) : texts.month(month), span);
+        String month = safe(span, "month");
+        return ranked(month.isEmpty() ? texts.day(safe(span, "date")) : texts.month(month), span);
+    }
+
+    private static String safe(JsonNode object, String field) {
+        return SafeText.of(object.path(field).asText(""));
     }
 
     private String money(JsonNode object, String field) {
@@ -95,9 +93,9 @@ public final class ReportView {
     private String importLine(JsonNode one) {
         return texts.text(
                 "imports.line",
-                SafeText.of(one.path("id").asText("")),
-                SafeText.of(one.path("file").asText("")),
-                texts.day(SafeText.of(one.path("at").asText(""))).replaceFirst("T(..:..).*", " $1 UTC"),
+                safe(one, "id"),
+                safe(one, "file"),
+                texts.day(safe(one, "at")).replaceFirst("T(..:..).*", " $1 UTC"),
                 one.path("count").asLong(),
                 money(one, "total"),
                 one.path("voided").asBoolean() ? " " + texts.text("list.void") : "");
@@ -107,7 +105,7 @@ public final class ReportView {
     public String sale(JsonNode sale) {
         return Stream.of("product", "customer", "payment", "note")
                 .filter(sale::hasNonNull)
-                .map(field -> "  " + SafeText.of(sale.path(field).asText("")))
+                .map(field -> "  " + safe(sale, field))
                 .collect(Collectors.joining("", saleLine(sale), ""));
     }
 
@@ -115,20 +113,18 @@ public final class ReportView {
     public String sales(JsonNode page) {
         String sales = lines(page.path("sales"), this::saleLine, "report.empty");
         return page.hasNonNull("next")
-                ? sales
-                        + System.lineSeparator()
-                        + texts.text("list.more", SafeText.of(page.path("next").asText("")))
+                ? sales + System.lineSeparator() + texts.text("list.more", safe(page, "next"))
                 : sales;
     }
 
     private String saleLine(JsonNode sale) {
         return String.format(
                 "%s  %14s  %-20s  %s  %s%s",
-                texts.day(SafeText.of(sale.path("date").asText(""))),
+                texts.day(safe(sale, "date")),
                 money(sale, "amount"),
-                SafeText.of(sale.path("store").asText("")),
-                SafeText.of(sale.path("seller").asText("")),
-                SafeText.of(sale.path("id").asText("")),
+                safe(sale, "store"),
+                safe(sale, "seller"),
+                safe(sale, "id"),
                 sale.path("voided").asBoolean() ? "  " + texts.text("list.void") : "");
     }
 
@@ -140,11 +136,7 @@ public final class ReportView {
     private static String auditLine(JsonNode line) {
         return String.format(
                 "%s  %-18s %-38s %s  %s",
-                SafeText.of(line.path("at").asText("")),
-                SafeText.of(line.path("what").asText("")),
-                SafeText.of(line.path("subject").asText("")),
-                SafeText.of(line.path("by").asText("")),
-                SafeText.of(line.path("reason").asText("")));
+                safe(line, "at"), safe(line, "what"), safe(line, "subject"), safe(line, "by"), safe(line, "reason"));
     }
 
     /** Returns one line for each node. */
@@ -189,8 +181,7 @@ public final class ReportView {
         }
         for (String problem : List.of("noVote", "trouble")) {
             if (cluster.path(problem).isTextual()) {
-                text.append(texts.text(
-                        "status." + problem, SafeText.of(cluster.path(problem).asText(""))));
+                text.append(texts.text("status." + problem, safe(cluster, problem)));
             }
         }
         return text.toString();
