@@ -12,28 +12,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import picocli.CommandLine.ExitCode;
 
-/** {@code regente node replace}: replaces a lost disk with an empty one, and prints what it is waiting for. */
-final class DiskReplacement {
+/**
+ * {@code regente node replace}: replaces a lost disk with an empty one, and prints what it is waiting for.
+ *
+ * @param election started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
+ * @param hasOwnRecord whether one of its events {@linkplain #showsOwnRecord has shown} that
+ */
+record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStream out, PrintStream err) {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
     /** How long a node whose options do not fit a voter waits for other members. Members call a missing node every second. */
     private static final long CALL_MILLIS = 8_000;
-
-    private final Election election;
-    private final BooleanSupplier hasOwnRecord;
-    private final PrintStream out;
-    private final PrintStream err;
-
-    /**
-     * @param election started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
-     * @param hasOwnRecord whether one of its events {@linkplain #showsOwnRecord has shown} that
-     */
-    DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStream out, PrintStream err) {
-        this.election = election;
-        this.hasOwnRecord = hasOwnRecord;
-        this.out = out;
-        this.err = err;
-    }
 
     /** What the new disk is waiting for, and the nodes that are not connected; empty if it is not waiting. */
     static String waitReason(Explanation state) {

@@ -1,5 +1,6 @@
 package dev.regente.cli;
 
+import dev.regente.election.loop.Waits;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -31,9 +32,7 @@ final class LeadProbe {
 
     /** Starts a daemon thread that asks until the process ends. */
     void start() {
-        Thread thread = new Thread(this::run, "regente-probe");
-        thread.setDaemon(true);
-        thread.start();
+        Waits.inBackground("regente-probe", this::run);
     }
 
     private void run() {

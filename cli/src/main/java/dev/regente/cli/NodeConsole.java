@@ -1,6 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.Election;
+import dev.regente.election.loop.Waits;
 import dev.regente.election.picocli.DurationConverter;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -26,9 +27,7 @@ final class NodeConsole {
 
     /** Starts a daemon thread that reads until the input or the process ends. */
     void start() {
-        Thread thread = new Thread(this::readAll, "regente-commands");
-        thread.setDaemon(true);
-        thread.start();
+        Waits.inBackground("regente-commands", this::readAll);
     }
 
     void readAll() {

@@ -110,14 +110,12 @@ final class ObservationOptions {
         }
         // these properties affect the whole process, so the library does not set them: a silent client must not occupy
         // a thread
-        System.setProperty("sun.net.httpserver.maxReqTime", System.getProperty("sun.net.httpserver.maxReqTime", "10"));
-        System.setProperty("sun.net.httpserver.maxRspTime", System.getProperty("sun.net.httpserver.maxRspTime", "10"));
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
         // the JDK's 380 KiB for each of many requests would fill the small heap of a node
-        System.setProperty(
-                "sun.net.httpserver.maxReqHeaderSize",
-                System.getProperty("sun.net.httpserver.maxReqHeaderSize", "32768"));
+        System.getProperties().putIfAbsent("sun.net.httpserver.maxReqHeaderSize", "32768");
         // without this, each response waits 40 ms for the acknowledgement of its header
-        System.setProperty("sun.net.httpserver.nodelay", System.getProperty("sun.net.httpserver.nodelay", "true"));
+        System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         InetSocketAddress address;
         try {
             address = ElectionHttp.start(election, counters, http).address();

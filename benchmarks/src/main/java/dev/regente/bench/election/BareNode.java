@@ -1,5 +1,6 @@
 package dev.regente.bench.election;
 
+import dev.regente.election.loop.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -88,9 +89,7 @@ public final class BareNode {
         BareNode node = new BareNode(Integer.parseInt(args[0]), ports, file, Long.parseLong(args[3]));
         node.connect(first);
         Runtime.getRuntime().addShutdownHook(new Thread(node::handOverAndEnd));
-        Thread console = new Thread(node::readConsole);
-        console.setDaemon(true);
-        console.start();
+        Waits.inBackground("console", node::readConsole);
         node.run();
     }
 

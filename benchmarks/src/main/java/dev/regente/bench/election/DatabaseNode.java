@@ -10,6 +10,7 @@ import dev.regente.election.Lead;
 import dev.regente.election.Safety;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.loop.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -68,12 +69,8 @@ public final class DatabaseNode {
                 .onElected(lead -> System.out.println("elected " + lead.token()))
                 .build();
         start(election);
-        Thread commands = new Thread(() -> obey(election, database), "commands");
-        commands.setDaemon(true);
-        commands.start();
-        Thread work = new Thread(() -> work(election, database), "work");
-        work.setDaemon(true);
-        work.start();
+        Waits.inBackground("commands", () -> obey(election, database));
+        Waits.inBackground("work", () -> work(election, database));
         Runtime.getRuntime().addShutdownHook(new Thread(election::close));
         watch(election);
     }

@@ -83,16 +83,11 @@ public final class FailoverBench extends Measurement {
     protected boolean measure(Report report) throws IOException, InterruptedException {
         check();
         NodePrograms programs = NodePrograms.of(options);
-        if (withDatabase) {
-            return new StoreFailover(programs, modes, libraries, trials, this::trials)
-                    .measureWithDatabase(report, newDirectory());
-        }
-        if (withKubernetes) {
-            return KubernetesFailover.measure(
-                    new StoreFailover(programs, modes, libraries, trials, this::trials),
-                    programs,
-                    report,
-                    newDirectory());
+        if (withDatabase || withKubernetes) {
+            StoreFailover failover = new StoreFailover(programs, modes, libraries, trials, this::trials);
+            return withDatabase
+                    ? failover.measureWithDatabase(report, newDirectory())
+                    : KubernetesFailover.measure(failover, report, newDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
             if (libraries.isEmpty()) {

@@ -18,7 +18,7 @@ final class KubernetesFailover {
     private KubernetesFailover() {}
 
     /** Measures all programs one after the other, each on Leases with a new name. */
-    static boolean measure(StoreFailover failover, NodePrograms programs, Report report, Path directory)
+    static boolean measure(StoreFailover failover, Report report, Path directory)
             throws IOException, InterruptedException {
         if (System.getenv().getOrDefault("KUBECONFIG", "").isEmpty()) {
             throw new IllegalArgumentException("--kubernetes needs KUBECONFIG, with an API server for tests");
@@ -35,7 +35,7 @@ final class KubernetesFailover {
                 new StoreFailover.Variant("", EmbeddedNode.KUBERNETES + key, name + "-peers"),
                 new StoreFailover.Variant(", without peers", EmbeddedNode.KUBERNETES, name));
         try (OtherLibraries others =
-                new OtherLibraries(programs, failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
+                new OtherLibraries(failover.programs(), failover.libraries(), EmbeddedNode.KUBERNETES + name)) {
             return failover.measure(
                     report,
                     "Fail-over on Kubernetes Leases",

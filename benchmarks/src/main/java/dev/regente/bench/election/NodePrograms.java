@@ -2,9 +2,9 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.Arguments;
 import dev.regente.election.picocli.DurationConverter;
+import dev.regente.sim.files.Resources;
 import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,20 +34,8 @@ record NodePrograms(ClusterOptions options, Path launcher, List<String> jvm) {
         }
         // add our jar after those of a node, so that the JVM can still use the class data archive
         int classPath = words.indexOf("-cp") + 1;
-        words.set(classPath, words.get(classPath) + File.pathSeparator + ownJar());
+        words.set(classPath, words.get(classPath) + File.pathSeparator + Resources.location(NodePrograms.class));
         return new NodePrograms(options, Path.of(launcher), words.subList(0, words.indexOf(MAIN)));
-    }
-
-    private static Path ownJar() throws IOException {
-        try {
-            return Path.of(NodePrograms.class
-                    .getProtectionDomain()
-                    .getCodeSource()
-                    .getLocation()
-                    .toURI());
-        } catch (URISyntaxException e) {
-            throw new IOException(e);
-        }
     }
 
     /** Starts {@code regente node} by the launcher. */

@@ -2,6 +2,7 @@ package dev.regente.bench.election;
 
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
+import dev.regente.election.loop.Waits;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,9 +25,7 @@ final class SlowTrials {
     private record Trial(double millis, String story) {}
 
     static {
-        Thread watch = new Thread(SlowTrials::measureStalls, "stalls");
-        watch.setDaemon(true);
-        watch.start();
+        Waits.inBackground("stalls", SlowTrials::measureStalls);
     }
 
     private static void measureStalls() {

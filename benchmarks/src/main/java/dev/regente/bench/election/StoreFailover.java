@@ -13,8 +13,17 @@ import java.util.function.LongSupplier;
 /**
  * Fail-overs of instances that elect a leader by a lease store, and the requests that they send meanwhile. An instance reports only that
  * it leads itself: other libraries tell it no more.
+ *
+ * @param libraries the other libraries to measure
+ * @param count trials of each kind
+ * @param trials creates the trials of one kind
  */
-final class StoreFailover {
+record StoreFailover(
+        NodePrograms programs,
+        List<String> modes,
+        List<String> libraries,
+        int count,
+        BiFunction<FailoverTrials.Kind, NodeCluster.Command, FailoverTrials> trials) {
     private static final List<String> MODES = List.of("kill", "stop");
 
     /**
@@ -26,38 +35,12 @@ final class StoreFailover {
      */
     record Variant(String label, String store, String cluster) {}
 
-    private final List<String> failures;
-    private final NodePrograms programs;
-    private final List<String> libraries;
-    private final int count;
-    private final BiFunction<FailoverTrials.Kind, NodeCluster.Command, FailoverTrials> trials;
-
-    /**
-     * Creates a measurement.
-     *
-     * @param libraries the other libraries to measure
-     * @param count trials of each kind
-     * @param trials creates the trials of one kind
-     */
-    StoreFailover(
-            NodePrograms programs,
-            List<String> modes,
-            List<String> libraries,
-            int count,
-            BiFunction<FailoverTrials.Kind, NodeCluster.Command, FailoverTrials> trials) {
-        failures = modes.stream().filter(MODES::contains).toList();
-        if (failures.isEmpty()) {
+    StoreFailover {
+        if (modes.stream().noneMatch(MODES::contains)) {
             throw new IllegalArgumentException(
                     "--mode is " + String.join(",", modes) + ": with --database or --kubernetes, give kill or stop");
         }
-        this.programs = programs;
-        this.libraries = libraries;
-        this.count = count;
-        this.trials = trials;
-    }
-
-    List<String> libraries() {
-        return libraries;
+        modes = modes.stream().filter(MODES::contains).toList();
     }
 
     /** Starts a PostgreSQL in this directory, and measures all programs on it. */
@@ -111,7 +94,7 @@ final class StoreFailover {
         ClusterOptions options = programs.options();
         List<FailoverTrials> all = new ArrayList<>();
         for (int size : options.sizes) {
-            for (String failure : failures) {
+            for (String failure : modes) {
                 for (String algorithm : options.algorithms) {
                     for (String level : options.levels) {
                         for (Variant variant : variants) {

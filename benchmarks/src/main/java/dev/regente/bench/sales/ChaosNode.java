@@ -1,6 +1,7 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.Pause;
+import dev.regente.election.loop.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,12 +24,8 @@ public final class ChaosNode {
 
     /** Runs the program with these arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        Thread filler = new Thread(ChaosNode::fillWhenAsked, "chaos-heap");
-        filler.setDaemon(true);
-        filler.start();
-        Thread commands = new Thread(ChaosNode::readCommands, "chaos-commands");
-        commands.setDaemon(true);
-        commands.start();
+        Waits.inBackground("chaos-heap", ChaosNode::fillWhenAsked);
+        Waits.inBackground("chaos-commands", ChaosNode::readCommands);
         try {
             // by name: this module does not depend on the one that contains all commands
             Class.forName("dev.regente.cli.Main")

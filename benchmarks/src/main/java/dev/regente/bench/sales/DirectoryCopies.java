@@ -1,22 +1,18 @@
 package dev.regente.bench.sales;
 
+import dev.regente.sim.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
-/** Copies of the data directories of nodes, to restore them later. A node must stand still while its files are copied. */
-final class DirectoryCopies {
-    private final Path directory;
-
-    /** @param directory contains the data directories {@code node-1} and so on */
-    DirectoryCopies(Path directory) {
-        this.directory = directory;
-    }
+/**
+ * Copies of the data directories of nodes, to restore them later. A node must stand still while its files are copied.
+ *
+ * @param directory contains the data directories {@code node-1} and so on
+ */
+record DirectoryCopies(Path directory) {
 
     private Path data(int node) {
         return directory.resolve("node-" + node);
@@ -28,62 +24,42 @@ final class DirectoryCopies {
 
     /** Replaces the copy of a node's directory. */
     void save(int node) throws IOException {
-        delete(copy(node));
+        Directories.delete(copy(node));
         copy(data(node), copy(node));
     }
 
     /** Deletes the directory of a node. */
     void lose(int node) throws IOException {
-        delete(data(node));
+        Directories.delete(data(node));
     }
 
     /** Restores the copy in new files, as from a backup of the directory. */
     void restoreFolder(int node) throws IOException {
-        delete(data(node));
+        Directories.delete(data(node));
         copy(copy(node), data(node));
     }
 
     /** Restores the content of all files, which stay the same files: as the snapshot of a virtual machine does. */
     void restoreDisk(int node) throws IOException {
-        for (Path file : files(data(node))) {
+        for (Path file : Directories.contentFirst(data(node))) {
             if (!Files.exists(copy(node).resolve(data(node).relativize(file)))) {
                 Files.delete(file);
             }
         }
-        for (Path file : files(copy(node))) {
+        for (Path file : Directories.contentFirst(copy(node))) {
             Path target = data(node).resolve(copy(node).relativize(file));
             if (Files.isDirectory(file)) {
                 Files.createDirectories(target);
             } else {
-                Files.write(
-                        target,
-                        Files.readAllBytes(file),
-                        StandardOpenOption.CREATE,
-                        StandardOpenOption.WRITE,
-                        StandardOpenOption.TRUNCATE_EXISTING);
+                Files.write(target, Files.readAllBytes(file));
             }
         }
     }
 
     private static void copy(Path from, Path to) throws IOException {
-        List<Path> files = files(from);
+        List<Path> files = Directories.contentFirst(from);
         for (int i = files.size() - 1; i >= 0; i--) {
             Files.copy(files.get(i), to.resolve(from.relativize(files.get(i))), StandardCopyOption.COPY_ATTRIBUTES);
-        }
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            for (Path file : files(directory)) {
-                Files.delete(file);
-            }
-        }
-    }
-
-    /** Returns a directory with all that it contains, each directory after its content. */
-    private static List<Path> files(Path directory) throws IOException {
-        try (Stream<Path> all = Files.walk(directory)) {
-            return all.sorted(Comparator.reverseOrder()).toList();
         }
     }
 }

@@ -12,18 +12,10 @@ import java.util.stream.Stream;
  * Sets the wall clocks of single processes with the library of Debian's package {@code faketime}. The clock of the machine and
  * the monotonic clocks stay as they are.
  */
-final class FakeClocks {
+record FakeClocks(Path library, Path directory) {
     private static final Path LIBRARIES = Path.of("/usr/lib");
     /** Not the variant for many threads, whose locks make each reading take 40 microseconds. */
     private static final String LIBRARY = "faketime/libfaketime.so.1";
-
-    private final Path library;
-    private final Path directory;
-
-    private FakeClocks(Path library, Path directory) {
-        this.library = library;
-        this.directory = directory;
-    }
 
     /**
      * Finds the library; empty if it is not installed.

@@ -2,6 +2,7 @@ package dev.regente.bench.sales;
 
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import dev.regente.bench.tool.ProcessCost;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,15 +23,8 @@ public final class MeasuredReader {
 
     private static void writeCost(Path file) {
         Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
-        Path status = Path.of("/proc/self/status");
+        long peak = ProcessCost.field(Path.of("/proc/self/status"), "VmHWM:");
         try {
-            String peak = !Files.exists(status)
-                    ? "0"
-                    : Files.readAllLines(status).stream()
-                            .filter(line -> line.startsWith("VmHWM:"))
-                            .map(line -> line.replaceAll("\\D", ""))
-                            .findFirst()
-                            .orElse("0");
             Files.writeString(file, cpu.toMillis() + " " + peak);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

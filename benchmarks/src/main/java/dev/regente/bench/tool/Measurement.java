@@ -1,13 +1,12 @@
 package dev.regente.bench.tool;
 
+import dev.regente.sim.files.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -48,7 +47,7 @@ public abstract class Measurement implements Callable<Integer> {
             report.end(out);
             if (held) {
                 for (Path directory : directories) {
-                    delete(directory);
+                    Directories.delete(directory);
                 }
             }
             return held ? ExitCode.OK : ExitCode.SOFTWARE;
@@ -61,16 +60,6 @@ public abstract class Measurement implements Callable<Integer> {
     protected final Path newDirectory() throws IOException {
         directories.add(Files.createTempDirectory(baseDirectory(), "regente-bench-"));
         return directories.get(directories.size() - 1);
-    }
-
-    private static void delete(Path directory) throws IOException {
-        if (Files.exists(directory)) {
-            try (Stream<Path> files = Files.walk(directory)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.deleteIfExists(file);
-                }
-            }
-        }
     }
 
     private Path baseDirectory() throws IOException {

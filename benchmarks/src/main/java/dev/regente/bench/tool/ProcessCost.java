@@ -50,7 +50,8 @@ public record ProcessCost(long atNanos, Duration cpu, long residentKib, long thr
                 .orElse(0);
     }
 
-    private static long field(Path file, String name) {
+    /** Returns the number after a name in a file of {@code /proc}; 0 if there is none. */
+    public static long field(Path file, String name) {
         try {
             return Files.readAllLines(file).stream()
                     .filter(line -> line.startsWith(name))

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reconstructs an election of a demonstration from the traces of the nodes. */
-final class ElectionReplay {
+record ElectionReplay(NodeTraces traces) {
     private static final long BEFORE_MILLIS = 2_000;
 
     /** The time shown after an election. The viewer shows a node as dead if it wrote nothing for two seconds. */
@@ -28,12 +28,6 @@ final class ElectionReplay {
 
     /** Messages that nodes send continuously. */
     private static final Set<String> PERIODIC = Set.of("HEARTBEAT", "ACK", "GREETING");
-
-    private final NodeTraces traces;
-
-    ElectionReplay(NodeTraces traces) {
-        this.traces = traces;
-    }
 
     /**
      * A message of an election.

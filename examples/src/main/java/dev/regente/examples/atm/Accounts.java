@@ -15,18 +15,10 @@ import java.util.Optional;
  * The accounts and rules of the bank, inside one transaction. The client gives each operation an id. If a request is repeated
  * because its reply was lost, it gets the first reply again and nothing is changed.
  */
-final class Accounts {
+record Accounts(Sql db, Clock clock) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
     private static final int MAX_ENTRIES = 50;
     private static final long MAX_ACCOUNTS = 100_000;
-
-    private final Sql db;
-    private final Clock clock;
-
-    Accounts(Sql db, Clock clock) {
-        this.db = db;
-        this.clock = clock;
-    }
 
     /** The kinds of operations, named as in the protocol. */
     enum Kind {

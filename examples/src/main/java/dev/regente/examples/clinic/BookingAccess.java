@@ -16,21 +16,12 @@ import java.util.Optional;
  *   <li>the password of its CPF in any case, if the reception has set it, which has seen the patient's document;
  *   <li>the staff.
  * </ul>
+ *
+ * @param open whether everybody may see and change every booking
  */
-final class BookingAccess {
+record BookingAccess(ClinicDatabase data, boolean open, Proof proof) {
     /** The user name of the staff, which also names them in the list of changes. */
     static final String STAFF = "equipe";
-
-    private final ClinicDatabase data;
-    private final boolean open;
-    private final Proof proof;
-
-    /** @param open whether everybody may see and change every booking */
-    BookingAccess(ClinicDatabase data, boolean open, Proof proof) {
-        this.data = data;
-        this.open = open;
-        this.proof = proof;
-    }
 
     boolean opens(Booking it) {
         return opens(it.cpf(), it.id());

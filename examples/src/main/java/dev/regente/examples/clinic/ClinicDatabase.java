@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The clinic's data, inside one transaction. All SQL is here, and no rules. */
-final class ClinicDatabase {
+record ClinicDatabase(Sql db) {
     private static final String CODE_LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // none looks like another
     private static final int CODE_LENGTH = 6;
     private static final SecureRandom RANDOM = new SecureRandom();
@@ -19,12 +19,6 @@ final class ClinicDatabase {
     private static final String UNKNOWN = "?";
 
     private static final int MAX_AUDIT_ENTRIES = 1000;
-
-    private final Sql db;
-
-    ClinicDatabase(Sql db) {
-        this.db = db;
-    }
 
     void createTables() {
         for (String table : List.of(

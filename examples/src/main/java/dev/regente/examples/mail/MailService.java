@@ -20,8 +20,14 @@ import java.util.function.Function;
 /**
  * The mail server. It takes the sender of a mail and the owner of a box from the login of the connection, and sets the date
  * itself. Mails are delivered again until they are confirmed; their numbers identify duplicates.
+ *
+ * @param clock the clock for the dates of mails
+ * @param quotaBytes the maximum size of one box
+ * @param explainsFailedLogin whether a failed login says what was wrong, and so which accounts exist; registering a taken name
+ *     reveals that in any case
  */
-final class MailService implements Service {
+record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords passwords, boolean explainsFailedLogin)
+        implements Service {
     private static final int MAX_BODY_BYTES = 2 * 1024 * 1024;
     /** In a request, each line break of a body takes two bytes. */
     private static final int MAX_REQUEST_BYTES = 2 * MAX_BODY_BYTES + Session.USUAL_MAX_BYTES;
@@ -31,28 +37,6 @@ final class MailService implements Service {
 
     static final int MAX_SUBJECT_LENGTH = 200;
     private static final int MAX_RECIPIENTS = 50;
-
-    private final ClusterNode cluster;
-    private final Clock clock;
-    private final long quotaBytes;
-    private final Passwords passwords;
-    private final boolean explainsFailedLogin;
-
-    /**
-     * Creates the service of a node.
-     *
-     * @param clock the clock for the dates of mails
-     * @param quotaBytes the maximum size of one box
-     * @param explainsFailedLogin whether a failed login says what was wrong, and so which accounts exist; registering a taken name
-     *     reveals that in any case
-     */
-    MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords passwords, boolean explainsFailedLogin) {
-        this.cluster = cluster;
-        this.clock = clock;
-        this.quotaBytes = quotaBytes;
-        this.passwords = passwords;
-        this.explainsFailedLogin = explainsFailedLogin;
-    }
 
     @Override
     public void prepareDatabase(Sql db) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * reused. It leaves the box only when the owner confirms that number. The owner may keep it on the server, as a complete copy
  * that remains when the sender's copy is deleted.
  */
-final class Mailboxes {
+record Mailboxes(Sql db) {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("dd-MM-uuuu");
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
     private static final int MAX_LIST = 100;
@@ -30,12 +30,6 @@ final class Mailboxes {
     /** Finds a mail that waits in a box, with the name of its sender. */
     private static final String WAITING = " FROM boxes b JOIN mails m ON m.sender = b.sender AND m.id = b.id"
             + " JOIN users u ON u.username = m.sender WHERE b.owner = ? AND b.number = ?";
-
-    private final Sql db;
-
-    Mailboxes(Sql db) {
-        this.db = db;
-    }
 
     record User(String username, String name, String passwordHash) {}
 

@@ -1,5 +1,6 @@
 package dev.regente.labs;
 
+import dev.regente.sim.files.Directories;
 import dev.regente.sim.files.Resources;
 import java.io.File;
 import java.io.IOException;
@@ -184,9 +185,8 @@ final class Sandbox implements AutoCloseable {
 
     @Override
     public void close() {
-        try (Stream<Path> all = Files.walk(directory)) {
-            all.sorted(java.util.Comparator.reverseOrder())
-                    .forEach(file -> file.toFile().delete());
+        try {
+            Directories.contentFirst(directory).forEach(file -> file.toFile().delete());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,6 +1,7 @@
 package dev.regente.sim.cli;
 
 import dev.regente.sim.core.Choices;
+import dev.regente.sim.files.Directories;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
@@ -13,12 +14,10 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -123,10 +122,8 @@ final class ValidateCommand extends SimSubcommand {
                     .join()));
             return validation.check(tlc, temporary, progress::show);
         } finally {
-            try (Stream<Path> files = Files.walk(temporary)) {
-                for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(file);
-                }
+            try {
+                Directories.delete(temporary);
             } finally {
                 deleted.complete(null);
             }

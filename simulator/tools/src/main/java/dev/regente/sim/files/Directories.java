@@ -1,0 +1,29 @@
+package dev.regente.sim.files;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Lists and deletes whole directories. Does not follow symbolic links. */
+public final class Directories {
+    private Directories() {}
+
+    /** Returns a directory with all that it contains, each directory after its content. */
+    public static List<Path> contentFirst(Path directory) throws IOException {
+        try (Stream<Path> all = Files.walk(directory)) {
+            return all.sorted(Comparator.reverseOrder()).toList();
+        }
+    }
+
+    /** Deletes a directory with all that it contains, if it exists. */
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            for (Path file : contentFirst(directory)) {
+                Files.deleteIfExists(file);
+            }
+        }
+    }
+}
