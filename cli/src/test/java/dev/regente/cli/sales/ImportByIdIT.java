@@ -131,7 +131,7 @@ class ImportByIdIT {
             })
     void nothingOfADamagedFileIsRecorded(String line) throws Exception {
         assertThat(merge(1, List.of(sale("c1", "2021-03-05", "1.00", "no"), line)))
-                .contains("surely not done", "line 3 is not as \"sales export FILE.csv\" writes it");
+                .contains("Not done", "line 3 is not as \"sales export FILE.csv\" writes it");
         assertThat(exported("2021-03-05")).isEmpty();
     }
 }

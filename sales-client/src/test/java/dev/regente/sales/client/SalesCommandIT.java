@@ -123,7 +123,7 @@ class SalesCommandIT {
 
         assertThat(people.status()).isEqualTo(1);
         assertThat(people.out()).isEmpty();
-        assertThat(people.err()).isEqualTo("surely not done: the amount must be positive\n");
+        assertThat(people.err()).isEqualTo("Not done: the amount must be positive\n");
         assertThat(programs.status()).isEqualTo(1);
         JsonNode problem = json.readTree(programs.out());
         assertThat(problem.path("outcome").asText()).isEqualTo("not-done");
@@ -141,7 +141,7 @@ class SalesCommandIT {
 
         assertThat(lost.status()).isEqualTo(1);
         assertThat(lost.err())
-                .startsWith("may have been done: ")
+                .startsWith("May have been done: ")
                 .contains("--id " + SALE_ID)
                 .hasLineCount(1);
     }
@@ -165,11 +165,11 @@ class SalesCommandIT {
 
         assertThat(refused.status()).isEqualTo(1);
         assertThat(refused.err())
-                .startsWith("may have been done: ")
+                .startsWith("May have been done: ")
                 .contains("an earlier attempt with --id " + SALE_ID, "sales list")
                 .hasLineCount(1);
         assertThat(json.readTree(inJson.out()).path("outcome").asText()).isEqualTo("unknown");
-        assertThat(decided.err()).startsWith("surely not done: ").hasLineCount(1);
+        assertThat(decided.err()).startsWith("Not done: ").hasLineCount(1);
     }
 
     @Test
@@ -236,6 +236,37 @@ class SalesCommandIT {
     }
 
     @Test
+    void paymentsCustomersAndBestSellersAreLimitedAsTheServerAllows() {
+        acceptLoginAs("manager");
+        String pix = "[{'name':'pix','count':2,'total':'30.00'}]";
+        node.on("GET", "/api/reports/payments?store=s1", 200, "{'payments':" + pix + "}");
+        node.on("GET", "/api/reports/customers?seller=45678901234", 200, "{'customers':" + pix + "}");
+        node.on("GET", "/api/reports/best-seller?chain=c1", 200, "{'winners':" + pix + "}");
+        logIn();
+
+        assertThat(run("report", "payments", "--store", "s1").out()).contains("pix", "30.00");
+        assertThat(run("report", "customers", "--cpf", "45678901234").out()).contains("30.00");
+        assertThat(run("report", "best-seller", "--chain", "c1").out()).contains("30.00");
+        assertThat(run("report", "payments", "--store", "s1", "--chain", "c1").err())
+                .contains("payments does not take --store with --chain");
+        assertThat(run("report", "best-seller", "--cpf", "45678901234").err())
+                .contains("best-seller does not take --cpf");
+    }
+
+    @Test
+    void importOfAnUnusableFileSaysThatNothingWasImported() throws Exception {
+        logInAsSellerWithStores();
+        Path empty = file("");
+
+        Result people = run("import", empty.toString());
+
+        assertThat(people.status()).isEqualTo(1);
+        assertThat(people.err()).startsWith("Nothing was imported from " + empty + ": ");
+        assertThat(run("--json", "import", empty.toString()).out())
+                .contains("\"outcome\":\"not-done\",\"status\":0,\"error\":\"file\"");
+    }
+
+    @Test
     void reportIsRequestedWithItsFiltersAndPrinted() {
         acceptLoginAs("manager");
         node.on(
@@ -280,7 +311,7 @@ class SalesCommandIT {
                         "The servers have no store of these names in the column store. If a store has another name there,"
                                 + " give --store-name \"NAME=ID\"; regente sales stores lists the ids.",
                         "  s9: 1 line, R$ 3.00",
-                        "surely not done: nothing was recorded: lines that cannot be sales: 2; mend the file, or leave"
+                        "Not done: nothing was recorded: lines that cannot be sales: 2; fix the file, or leave"
                                 + " them out with --skip-bad");
         assertThat(node.asked("/api/batches")).isEmpty();
 
@@ -404,7 +435,7 @@ class SalesCommandIT {
         assertThat(stopped.err().lines())
                 .endsWith(
                         "line 3: the date is in the future",
-                        "surely not done: nothing was recorded: lines that cannot be sales: 1; mend the file, or leave"
+                        "Not done: nothing was recorded: lines that cannot be sales: 1; fix the file, or leave"
                                 + " them out with --skip-bad");
         assertThat(left.status()).isZero();
         assertThat(left.err()).endsWith("linha 3: a data está no futuro\n");
@@ -432,7 +463,7 @@ class SalesCommandIT {
         assertThat(stopped.err().lines())
                 .endsWith(
                         "line 502: the date is in the future",
-                        "surely not done: stopped after 500 sales: some lines are invalid; correct them, and import"
+                        "Not done: stopped after 500 sales: some lines are invalid; correct them, and import"
                                 + " the file again with --again, which leaves out what is there already");
     }
 
@@ -717,9 +748,11 @@ class SalesCommandIT {
         Result missing = run("import", directory.resolve("none.csv").toString());
 
         assertThat(stopped.status()).isEqualTo(1);
-        assertThat(stopped.err()).contains("may have been done: stopped with 0 recorded", "again to go on");
+        assertThat(stopped.err()).contains("May have been done: stopped with 0 recorded", "again to go on");
         assertThat(missing.status()).isEqualTo(1);
-        assertThat(missing.err()).contains("none.csv cannot be used").hasLineCount(1);
+        assertThat(missing.err())
+                .contains("Nothing was imported from ", "none.csv: ")
+                .hasLineCount(1);
     }
 
     @Test
@@ -736,7 +769,7 @@ class SalesCommandIT {
         Result english = run("sell", "--store", "s1", "--amount", "5");
 
         assertThat(portuguese.err()).isEqualTo("Não realizado: a data está no futuro\n");
-        assertThat(english.err()).isEqualTo("surely not done: the date is in the future\n");
+        assertThat(english.err()).isEqualTo("Not done: the date is in the future\n");
     }
 
     @Test
@@ -893,7 +926,7 @@ class SalesCommandIT {
                 run(new ScriptedTerminal("wrong", "second"), "--lang", "pt", "password", "--password-stdin");
 
         assertThat(english.status()).isEqualTo(1);
-        assertThat(english.err()).isEqualTo("surely not done: the current password is wrong\n");
+        assertThat(english.err()).isEqualTo("Not done: the current password is wrong\n");
         assertThat(portuguese.err()).isEqualTo("Não realizado: a senha atual não confere\n");
     }
 
@@ -947,7 +980,7 @@ class SalesCommandIT {
 
         run(terminal, "--servers", node.address().toString());
 
-        assertThat(terminal.shown()).contains("may have been done", "never recorded twice", "Bye.");
+        assertThat(terminal.shown()).contains("May have been done", "never recorded twice", "Bye.");
         List<String> ids = new ArrayList<>();
         for (FakeNode.Asked asked : node.asked("/api/sales")) {
             ids.add(json.readTree(asked.body()).path("id").asText());
@@ -965,7 +998,7 @@ class SalesCommandIT {
 
         run(terminal, "--deadline", "30s", "--servers", node.address().toString());
 
-        assertThat(terminal.shown()).contains("surely not done", "Recorded: ");
+        assertThat(terminal.shown()).contains("Not done", "Recorded: ");
         List<FakeNode.Asked> asked = node.asked("/api/sales");
         assertThat(asked).hasSize(2);
         assertThat(asked.get(1).body()).isEqualTo(asked.get(0).body());
@@ -990,8 +1023,8 @@ class SalesCommandIT {
 
         assertThat(node.asked("/api/sales")).hasSize(4);
         assertThat(terminal.shown())
-                .contains("may have been done", "Already recorded before")
-                .doesNotContain("surely not done");
+                .contains("May have been done", "Already recorded before")
+                .doesNotContain("Not done");
     }
 
     @Test

@@ -69,7 +69,7 @@ class TextsTest {
     void everyFailureIsOneLineWithOutcome(SalesException.Kind kind) {
         SalesException e = new SalesException(kind, Outcome.UNKNOWN, 0, "first", "second", "third");
 
-        assertThat(ENGLISH.failure(e)).startsWith("may have been done: ").doesNotContain("{", "\n");
+        assertThat(ENGLISH.failure(e)).startsWith("May have been done: ").doesNotContain("{", "\n");
         assertThat(PORTUGUESE.failure(e))
                 .startsWith("Não se sabe se foi realizado: ")
                 .doesNotContain("{", "\n");

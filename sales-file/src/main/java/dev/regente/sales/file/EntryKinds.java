@@ -186,7 +186,7 @@ final class EntryKinds {
         String text = columns.text(Field.STATUS, cells);
         Status status = statuses.apply(text);
         if (kind(cells) == Kind.CANCELLED || (status.takenBack() && !status.partly())) {
-            throw new InvalidLine(VOIDED, "this sale was taken back", "");
+            throw new InvalidLine(VOIDED, "this sale was voided", "");
         }
         if (status.takenBack() && columns.text(Field.REFUNDED, cells).isEmpty()) {
             throw partlyRefunded(text);
@@ -203,11 +203,10 @@ final class EntryKinds {
         }
         for (String word : words(Field.VOIDED, cells).toList()) {
             if (saysYes(word)) {
-                throw new InvalidLine(VOIDED, "this sale was taken back", "");
+                throw new InvalidLine(VOIDED, "this sale was voided", "");
             }
             if (!saysNothing(word)) {
-                throw new InvalidLine(
-                        "bad-voided-word", "{} says neither yes nor no: was this sale taken back?", written);
+                throw new InvalidLine("bad-voided-word", "{} says neither yes nor no: was this sale voided?", written);
             }
         }
     }
@@ -258,7 +257,7 @@ final class EntryKinds {
                 .map(BigDecimal::abs)
                 .orElseThrow(() -> partlyRefunded(written));
         if (refunded.compareTo(amount) == 0) {
-            throw new InvalidLine(VOIDED, "this sale was taken back", "");
+            throw new InvalidLine(VOIDED, "this sale was voided", "");
         }
         if (refunded.compareTo(amount) > 0 || columns.hasNetAmounts()) {
             throw partlyRefunded(written);

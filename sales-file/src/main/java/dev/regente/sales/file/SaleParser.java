@@ -245,7 +245,7 @@ final class SaleParser {
 
     private BigDecimal leftOfOrder(long cents, FileFormat format) throws InvalidLine {
         if (cents == OrderLines.VOIDED) {
-            throw new InvalidLine(EntryKinds.VOIDED, "this sale was taken back", "");
+            throw new InvalidLine(EntryKinds.VOIDED, "this sale was voided", "");
         }
         if (cents != OrderLines.UNCLEAR) {
             return Survey.amount(cents);

@@ -295,7 +295,7 @@ public class ReplicatedLog extends NodeLog {
             listener.eligibilityChanged(eligible.eligible(), eligible.reason());
             if (eligible.reason().equals(ReplicaNotice.Eligible.CANNOT_WRITE)) {
                 onFailure.accept(
-                        "its disk refused a write to the log; make room or mend the disk, then start the node again");
+                        "its disk refused a write to the log; make room or fix the disk, then start the node again");
             }
         } else if (notice instanceof ReplicaNotice.Contradicted contradicted) {
             contradicted(contradicted);

@@ -339,6 +339,15 @@ public final class ImportCommand extends SalesAction.Change {
     }
 
     @Override
+    String describe(SalesException e) {
+        boolean unreadable =
+                e.kind() == SalesException.Kind.FILE && e.arguments().get(0).equals(file.toString());
+        return unreadable && importer == null && byId == null
+                ? texts().text("import.nothing", e.arguments().toArray())
+                : super.describe(e);
+    }
+
+    @Override
     String hint(SalesException e) {
         boolean known = e.kind() == SalesException.Kind.TAKEN_BACK || e.kind() == SalesException.Kind.LOOKS_RECORDED;
         return known && restorableImport != null ? "; " + texts().text("hint.restore", restorableImport) : "";

@@ -101,7 +101,10 @@ public final class QueryCommands {
             if (!needed.isEmpty() && !given.remove(needed)) {
                 throw usageError(kind.word() + " needs " + needed);
             }
-            if (given.size() > (kind.isByPeriod() ? 1 : 0)) {
+            boolean takesOne = kind.isByPeriod()
+                    || kind.isByName()
+                    || (kind == ReportQuery.Kind.BEST_SELLER && limits.cpf == null);
+            if (given.size() > (takesOne ? 1 : 0)) {
                 throw usageError(kind.word() + " does not take " + String.join(" with ", given));
             }
         }

@@ -58,7 +58,12 @@ public abstract class SalesAction implements Callable<Integer> {
             addDetails(problem);
             printLine(out(), problem.toString());
         }
-        printLine(err(), (this instanceof Change ? texts().failure(outcome(e), e) : texts().reason(e)) + hint(e));
+        printLine(err(), describe(e) + hint(e));
+    }
+
+    /** Returns the line for people about a failure. */
+    String describe(SalesException e) {
+        return this instanceof Change ? texts().failure(outcome(e), e) : texts().reason(e);
     }
 
     /** Creates the error for options that contradict each other; exit status 2. */

@@ -16,7 +16,7 @@ public final class VoidCommands {
     /** Voids a sale, or all sales of an import. */
     @Command(
             name = "void",
-            description = "Take back a sale, or a whole import (managers only). A person is shown the sale, and asked.")
+            description = "Void a sale, or a whole import (managers only). A person is shown the sale, and asked.")
     public static final class VoidSales extends SalesAction.Change {
         @ArgGroup(multiplicity = "1")
         private Target target;
@@ -59,7 +59,7 @@ public final class VoidCommands {
     }
 
     /** Lists the imports that {@code void --import} can void. */
-    @Command(name = "imports", description = "List the latest imports (managers only); 'void --import' takes one back.")
+    @Command(name = "imports", description = "List the latest imports (managers only); 'void --import' voids one.")
     public static final class Imports extends SalesAction {
         @Override
         protected void run() throws SalesException {
@@ -69,7 +69,7 @@ public final class VoidCommands {
     }
 
     /** Restores a voided import. */
-    @Command(name = "restore", description = "Bring back an import that was taken back (managers only).")
+    @Command(name = "restore", description = "Restore a voided import (managers only).")
     public static final class Restore extends SalesAction.Change {
         @Option(names = "--import", required = true, paramLabel = "ID", description = "The import, see 'imports'.")
         private String importId;
@@ -77,7 +77,7 @@ public final class VoidCommands {
         @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why; kept in the audit trail.")
         private String reason;
 
-        @Option(names = "--all", description = "Bring back also sales that were imported again since.")
+        @Option(names = "--all", description = "Also restore sales that were imported again since.")
         private boolean all;
 
         @Override

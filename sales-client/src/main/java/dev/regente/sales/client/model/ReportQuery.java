@@ -56,7 +56,7 @@ public record ReportQuery(Kind kind, String cpf, String store, String chain, Str
 
     String path() {
         return new Query("/api/reports/" + kind.word())
-                .with(kind.isByPeriod() ? "seller" : "cpf", cpf)
+                .with(kind == Kind.SELLER ? "cpf" : "seller", cpf)
                 .with("store", store)
                 .with("chain", chain)
                 .with("from", from)
