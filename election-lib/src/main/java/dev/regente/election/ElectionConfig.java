@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
  * @param leaseStore confirms leaders; null if a majority of the voters does. With a lease store, the node gets its number
  *     at the start, and the roster contains only this node
  */
+@SuppressWarnings("InvalidBlockTag") // Error Prone does not know that Javadoc can hide a constructor
 public record ElectionConfig(
         String cluster,
         NodeId self,
