@@ -3,6 +3,7 @@ package dev.regente.applications;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.LeaderOnly;
@@ -17,11 +18,11 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.SmartLifecycle;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.scheduling.annotation.Scheduled;
-import org.springframework.stereotype.Component;
 
 /** Two instances of a web application that uses all parts of the starter, as the manual describes them. */
 class WholeApplicationIT {
@@ -85,27 +86,6 @@ class WholeApplicationIT {
         }
     }
 
-    @Component
-    @LeaderOnly
-    static class PriceFeed implements SmartLifecycle {
-        private volatile boolean running;
-
-        @Override
-        public void start() {
-            running = true;
-        }
-
-        @Override
-        public void stop() {
-            running = false;
-        }
-
-        @Override
-        public boolean isRunning() {
-            return running;
-        }
-    }
-
     @Test
     void allWorkMovesWithTheLeadership() throws Exception {
         try (Instances instances = new Instances(Kafka.shared())) {
@@ -136,6 +116,8 @@ class WholeApplicationIT {
             ConfigurableApplicationContext follower)
             throws Exception {
         await("the component runs", leader.getBean(PriceFeed.class)::isRunning);
+        assertThat(leader.getBean(PriceFeed.class).token())
+                .isEqualTo(leader.getBean(LeaderElection.class).leadership().term());
         assertThat(follower.getBean(PriceFeed.class).isRunning()).isFalse();
         instances.send("for " + name);
         instances.journal.awaitHandled("for " + name);
@@ -182,13 +164,23 @@ class WholeApplicationIT {
         public void on(String message) {}
     }
 
+    static class HiddenComponent {
+        @Bean
+        @Lazy
+        Object prices(LeaderElection election) {
+            return new PriceFeed(election);
+        }
+    }
+
     @Test
     @ExtendWith(OutputCaptureExtension.class)
-    void leaderOnlyOnListenerMethodIsWarnedOf(CapturedOutput output) throws Exception {
+    void mistakesThatLoseWorkAreWarnedOf(CapturedOutput output) throws Exception {
         try (Instances instances = new Instances(Kafka.shared())) {
-            instances.start("a", List.of(DroppingListener.class), "regente.listeners=");
+            var a = instances.start("a", List.of(DroppingListener.class, HiddenComponent.class), "regente.listeners=");
             await("the warning", () -> output.toString().contains("DroppingListener.on is a message listener"));
             assertThat(output).contains("followers receive its messages and drop them", "regente.listeners");
+            a.getBean("prices");
+            await("the warning", () -> output.toString().contains("the @LeaderOnly bean 'prices' is created after"));
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import java.time.Duration;
+import dev.regente.election.observe.QueuedLog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -24,10 +24,11 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * the first phase of the start: registries have their containers by then, and have not started them.
  */
 final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory beans;
     private final List<String> listenerIds;
-    private final Duration timeout;
     private volatile List<LeaderOnlyComponent> components = List.of();
     private volatile boolean hasSearched;
 
@@ -47,11 +48,10 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
         }
     }
 
-    ComponentFinder(ConfigurableApplicationContext context, List<String> listenerIds, Duration timeout) {
+    ComponentFinder(ConfigurableApplicationContext context, List<String> listenerIds) {
         this.context = context;
         this.beans = context.getBeanFactory();
         this.listenerIds = listenerIds;
-        this.timeout = timeout;
     }
 
     /** Returns the components in the order of their start. */
@@ -89,7 +89,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
         for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : containers()) {
             container.takeOver();
             context.addApplicationListener(container);
-            found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of(), timeout));
+            found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of()));
         }
         found.sort(Comparator.comparingInt(LeaderOnlyComponent::phase));
         components = List.copyOf(found);
@@ -139,7 +139,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                             + " return false");
         }
         Supplier<Lifecycle> source = target.equals(name) ? () -> bean : () -> (Lifecycle) beans.getBean(target);
-        return new LeaderOnlyComponent(name, source, List.of(beans.getDependenciesForBean(target)), timeout);
+        return new LeaderOnlyComponent(name, source, List.of(beans.getDependenciesForBean(target)));
     }
 
     /** Returns all containers of the listeners in {@code regente.listeners}. */
@@ -166,17 +166,20 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
         return found;
     }
 
-    /** Refuses a component that is created after the search, because its definition did not show its class. It would never start. */
+    /**
+     * Warns of a lazy component whose definition did not show its class. A refusal would do harm: Spring creates the bean again at the
+     * shutdown, and then stops no other bean if that fails.
+     */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
         if (hasSearched
                 && beans.containsBeanDefinition(name)
                 && AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), LeaderOnly.class)
                 && components.stream().noneMatch(each -> each.name().equals(publicName(name)))) {
-            throw new SettingException(
-                    "the @LeaderOnly bean '" + publicName(name)
-                            + "' is created after the application's start, and would" + " never run",
-                    "put @LeaderOnly on its @Bean method, or let that method return the bean's class");
+            LOG.warn(
+                    "the @LeaderOnly bean '{}' is created after the application's start, and never runs: put @LeaderOnly on"
+                            + " its @Bean method",
+                    publicName(name));
         }
         return bean;
     }

@@ -41,10 +41,10 @@ public class ComponentsAutoConfiguration {
 
     @Bean
     static ComponentFinder regenteComponentFinder(ConfigurableApplicationContext context) {
-        NodeSettings settings = new NodeSettings(context.getEnvironment());
-        List<String> ids = settings.read("regente.listeners", Bindable.listOf(String.class))
+        List<String> ids = new NodeSettings(context.getEnvironment())
+                .read("regente.listeners", Bindable.listOf(String.class))
                 .orElse(List.of());
-        return new ComponentFinder(context, ids, settings.stopTimeout());
+        return new ComponentFinder(context, ids);
     }
 
     @Bean(LeaderOnlyComponents.BEAN_NAME)

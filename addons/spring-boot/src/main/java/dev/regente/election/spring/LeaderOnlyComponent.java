@@ -28,7 +28,6 @@ final class LeaderOnlyComponent {
     private final Supplier<Lifecycle> source;
 
     private final List<String> dependencies;
-    private final Duration timeout;
 
     /** The object that was started last, and so must be stopped. */
     private volatile Lifecycle bean;
@@ -43,11 +42,10 @@ final class LeaderOnlyComponent {
 
     private long startBegan;
 
-    LeaderOnlyComponent(String name, Supplier<Lifecycle> source, List<String> dependencies, Duration timeout) {
+    LeaderOnlyComponent(String name, Supplier<Lifecycle> source, List<String> dependencies) {
         this.name = name;
         this.source = source;
         this.dependencies = dependencies;
-        this.timeout = timeout;
         this.bean = source.get();
     }
 
@@ -121,7 +119,7 @@ final class LeaderOnlyComponent {
         }
     }
 
-    synchronized void interruptOverdueStart() {
+    synchronized void interruptStartAfter(Duration timeout) {
         if (starter != null && isOver(timeout, startBegan)) {
             failure = name + " has not started within regente.stop-timeout, " + timeout.toMillis() + " ms";
             LOG.error("{}", failure);

@@ -164,7 +164,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     private boolean runAll(Lead lead, boolean mayStepDown) throws InterruptedException {
         List<LeaderOnlyComponent> all = finder.components();
         while (isWanted(lead)) {
-            all.forEach(LeaderOnlyComponent::interruptOverdueStart);
+            all.forEach(each -> each.interruptStartAfter(timeout));
             List<LeaderOnlyComponent> missing =
                     all.stream().filter(each -> !each.hasStarted()).toList();
             if (missing.isEmpty()) {

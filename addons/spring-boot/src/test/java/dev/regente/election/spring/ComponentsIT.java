@@ -527,14 +527,9 @@ class ComponentsIT {
     }
 
     @Test
-    void lazyComponentThatItsDefinitionHidesIsRefusedByName() throws Exception {
-        String lazy = "spring.main.lazy-initialization=true";
-        var hidden = instances.start("a", List.of(Fake.class, ByInterface.class), lazy);
-        assertThatThrownBy(() -> hidden.getBean(Prices.class))
-                .hasStackTraceContaining("the @LeaderOnly bean 'prices'")
-                .hasStackTraceContaining("put @LeaderOnly on its @Bean method");
-
-        var marked = instances.start("b", List.of(Fake.class, MarkedByInterface.class), lazy);
+    void lazyComponentBehindAnInterfaceRunsIfItsMethodIsMarked() throws Exception {
+        var marked = instances.start(
+                "a", List.of(Fake.class, MarkedByInterface.class), "spring.main.lazy-initialization=true");
         assertThat(events).isEmpty();
         marked.getBean(FakeElection.class).lead(9);
         expect("start prices");
