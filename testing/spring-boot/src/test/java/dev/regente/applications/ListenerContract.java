@@ -134,6 +134,20 @@ abstract class ListenerContract {
         assertThat(health(a)).startsWith("UP");
     }
 
+    @Test
+    void leaderThatCannotReachTheBrokerCanTransfer() throws Exception {
+        String nobody = "127.0.0.1:" + Processes.freePort();
+        var a = instances.startLeader(
+                "a",
+                List.of(listener()),
+                "spring.kafka.bootstrap-servers=" + nobody,
+                "spring.rabbitmq.addresses=" + nobody);
+        await("the container starts", container(a)::isRunning);
+        Instances.transfer(a, instances.start("b", List.of(listener())));
+        instances.send("1");
+        journal.awaitHandled("1");
+    }
+
     void checkStaysStopped(ConfigurableApplicationContext leader) throws InterruptedException {
         // longer than the first pause before a restart
         Thread.sleep(1500);

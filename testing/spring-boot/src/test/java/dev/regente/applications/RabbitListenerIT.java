@@ -8,9 +8,11 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.config.ContainerCustomizer;
+import org.springframework.amqp.rabbit.config.DirectRabbitListenerContainerFactory;
 import org.springframework.amqp.rabbit.listener.DirectMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
@@ -61,6 +63,30 @@ class RabbitListenerIT extends ListenerContract {
     @Test
     void transferWaitsForHandlerOfContainerThatTheApplicationHasStopped() throws Exception {
         checkTransferWaitsForHandlerOfStoppedContainer();
+    }
+
+    /** Runs no task, as if the machine were too busy to begin the consumers. */
+    static class LateConsumers {
+        @Bean
+        static BeanPostProcessor idleExecutor() {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessAfterInitialization(Object bean, String name) {
+                    if (bean instanceof DirectRabbitListenerContainerFactory factory) {
+                        factory.setTaskExecutor(task -> {});
+                    }
+                    return bean;
+                }
+            };
+        }
+    }
+
+    @Test
+    void directContainerStopsBeforeItsConsumersHaveBegun() {
+        List<Class<?>> beans = List.of(listener(), LateConsumers.class);
+        var a = instances.startLeader("a", beans, "spring.rabbitmq.listener.type=direct");
+        await("the container starts", container(a)::isRunning);
+        Instances.transfer(a, instances.start("b", List.of(listener())));
     }
 
     @Test

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -135,6 +136,14 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
             whenIdle(onEnd);
         } else {
             container.stop(() -> whenIdle(onEnd));
+            // neither does RabbitMQ's direct container, and only this field of it says so
+            boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
+            DirectFieldAccessor fields = new DirectFieldAccessor(container);
+            if (isDirect
+                    && fields.isReadableProperty("started")
+                    && Boolean.FALSE.equals(fields.getPropertyValue("started"))) {
+                onEnd.run();
+            }
         }
     }
 
