@@ -7,6 +7,7 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.CurrentToken;
 import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.TransactionFence;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,6 +24,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.kafka.annotation.KafkaListener;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
 
 /** Two instances of a web application that uses all parts of the starter, as the manual describes them. */
 class WholeApplicationIT {
@@ -42,10 +44,12 @@ class WholeApplicationIT {
 
     static class Jobs {
         private final JdbcTemplate database;
+        private final TransactionFence fence;
         private final String instance;
 
-        Jobs(JdbcTemplate database, @Value("${instance}") String instance) {
+        Jobs(JdbcTemplate database, TransactionFence fence, @Value("${instance}") String instance) {
             this.database = database;
+            this.fence = fence;
             this.instance = instance;
             database.execute(
                     "CREATE TABLE IF NOT EXISTS runs (job VARCHAR, instance VARCHAR, slot VARCHAR, token BIGINT)");
@@ -67,9 +71,17 @@ class WholeApplicationIT {
             note("report");
         }
 
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {
+            note("bill");
+        }
+
         @Scheduled(fixedDelay = 200)
         @LeaderOnly
+        @Transactional
         public void poll() {
+            fence.atCommit("runs");
             note("poll");
         }
 
@@ -122,6 +134,7 @@ class WholeApplicationIT {
         instances.send("for " + name);
         instances.journal.awaitHandled("for " + name);
         awaitRun(leader, "report", name);
+        awaitRun(leader, "bill", name);
         awaitRun(leader, "poll", name);
         assertThat(get(leader, "election")).contains("\"isLeader\":true", "\"report\"", "\"nextSlot\"", "\"mail\"");
         for (var instance : List.of(leader, follower)) {
