@@ -3,8 +3,8 @@ package dev.regente.election.schedule;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.schedule.kernel.Row;
 import dev.regente.election.schedule.kernel.Row.GapEnd;
-import dev.regente.election.schedule.kernel.Row.Key;
 import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
 import dev.regente.election.schedule.kernel.Step;
@@ -48,7 +48,7 @@ final class JobRows {
         return formerName != null;
     }
 
-    String name(Key key) {
+    String name(RowKey key) {
         return switch (key.kind()) {
             case LAST -> job;
             case LAST_UNDER_FORMER_NAME -> formerName;
@@ -81,7 +81,7 @@ final class JobRows {
         return new Slot(Instant.ofEpochMilli(lock.limitMillis()), token, lock.released());
     }
 
-    static Row decode(Key key, Slot slot) {
+    static Row decode(RowKey key, Slot slot) {
         return switch (key.kind()) {
             case LAST, LAST_UNDER_FORMER_NAME, LAST_IN_GAP -> new Run(slot.time(), slot.token(), slot.done());
             case GAP_END -> new GapEnd(slot.time(), slot.token());
@@ -96,11 +96,11 @@ final class JobRows {
     }
 
     @Nullable
-    Row read(Key key) throws IOException, SQLException {
+    Row read(RowKey key) throws IOException, SQLException {
         return store.read(name(key)).map(slot -> decode(key, slot)).orElse(null);
     }
 
-    boolean replace(Key key, @Nullable Row expected, Row next) throws IOException, SQLException {
+    boolean replace(RowKey key, @Nullable Row expected, Row next) throws IOException, SQLException {
         return store.replace(name(key), expected == null ? null : encode(expected), encode(next));
     }
 
@@ -115,11 +115,11 @@ final class JobRows {
 
     /** Returns the last slot that was taken; in a gap that contains this moment, the last one there. */
     Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
-        Run last = (Run) read(Key.LAST);
-        for (int gap = 0; gap < Key.GAPS && last != null && last.slot().isAfter(now); gap++) {
-            if (read(Key.gapEnd(gap)) instanceof GapEnd end
+        Run last = (Run) read(RowKey.LAST);
+        for (int gap = 0; gap < RowKey.GAPS && last != null && last.slot().isAfter(now); gap++) {
+            if (read(RowKey.gapEnd(gap)) instanceof GapEnd end
                     && now.isBefore(end.slot())
-                    && read(Key.lastInGap(gap)) instanceof Run run
+                    && read(RowKey.lastInGap(gap)) instanceof Run run
                     && !now.isBefore(run.slot())) {
                 last = run;
             }

@@ -3,8 +3,8 @@ package dev.regente.election.schedule;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
-import dev.regente.election.schedule.kernel.Row.Key;
 import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.RunLock;
 import dev.regente.election.schedule.kernel.Step;
 import java.io.IOException;
@@ -85,7 +85,7 @@ final class LockHost {
 
     /** Whether a run on another node is in progress, as far as this node has watched it. */
     boolean isHeldByOther() throws IOException, SQLException {
-        return rows.keepsRunsApart() && kernel.isOtherRun((Lock) rows.read(Key.LOCK), limitMillis(), millis());
+        return rows.keepsRunsApart() && kernel.isOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), millis());
     }
 
     void abandon() {
@@ -122,10 +122,10 @@ final class LockHost {
     /** Returns false if the row is no longer this node's. */
     private boolean sendHeartbeat() {
         try {
-            Lock stored = (Lock) rows.read(Key.LOCK);
+            Lock stored = (Lock) rows.read(RowKey.LOCK);
             Lock next = kernel.heartbeat(stored);
             if (next != null) {
-                rows.replace(Key.LOCK, stored, next);
+                rows.replace(RowKey.LOCK, stored, next);
             } else if (stored == null || stored.holder() != holder) {
                 LOG.warn(
                         "{}: this node counted as dead while it runs the job, and another run may have begun",

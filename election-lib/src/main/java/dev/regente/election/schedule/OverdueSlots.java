@@ -2,7 +2,7 @@ package dev.regente.election.schedule;
 
 import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
-import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -61,7 +61,7 @@ final class OverdueSlots {
         boolean isFirst = readAt == null;
         readAt = now;
         try {
-            if (isFirst && reports.dependsOnZone() && rows.read(Key.SCHEDULE) instanceof ScheduleVersion leaders) {
+            if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion leaders) {
                 reports.scheduleDiffers(leaders.fingerprint());
             }
             // earlier slots may be those of another schedule, or of a former name

@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
  * Marks a method or a component that only the leader runs. On other nodes a call of the method returns at once and does nothing.
  *
  * <pre>{@code
- * @Scheduled(cron = "0 0 2 * * *")
+ * @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
  * @LeaderOnly
  * void nightlyReport() { ... }
  * }</pre>

@@ -44,20 +44,20 @@ public sealed interface Row {
     }
 
     /** Names a row of a job. */
-    record Key(Kind kind, int gap) {
-        public static final Key LAST = new Key(Kind.LAST, 0);
-        public static final Key FORMER = new Key(Kind.LAST_UNDER_FORMER_NAME, 0);
-        public static final Key SCHEDULE = new Key(Kind.SCHEDULE, 0);
-        public static final Key LOCK = new Key(Kind.LOCK, 0);
+    record RowKey(Kind kind, int gap) {
+        public static final RowKey LAST = new RowKey(Kind.LAST, 0);
+        public static final RowKey FORMER = new RowKey(Kind.LAST_UNDER_FORMER_NAME, 0);
+        public static final RowKey SCHEDULE = new RowKey(Kind.SCHEDULE, 0);
+        public static final RowKey LOCK = new RowKey(Kind.LOCK, 0);
         /** The number of gaps that a job keeps. */
         public static final int GAPS = 4;
 
-        public static Key lastInGap(int gap) {
-            return new Key(Kind.LAST_IN_GAP, gap);
+        public static RowKey lastInGap(int gap) {
+            return new RowKey(Kind.LAST_IN_GAP, gap);
         }
 
-        public static Key gapEnd(int gap) {
-            return new Key(Kind.GAP_END, gap);
+        public static RowKey gapEnd(int gap) {
+            return new RowKey(Kind.GAP_END, gap);
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.Key;
 import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +65,10 @@ public final class RunLock {
      * @param millis the time of a monotonic clock
      */
     public @Nullable Step acquire(long limitMillis, long millis) {
-        if (rows.lacks(Key.LOCK)) {
-            return rows.read(Key.LOCK);
+        if (rows.lacks(RowKey.LOCK)) {
+            return rows.read(RowKey.LOCK);
         }
-        Lock stored = (Lock) rows.get(Key.LOCK);
+        Lock stored = (Lock) rows.get(RowKey.LOCK);
         if (isOtherRun(stored, limitMillis, millis)) {
             if (!isWaiting) {
                 notices.waits(stored.limitMillis());
@@ -78,7 +78,7 @@ public final class RunLock {
             return null;
         }
         mayHold = true;
-        return rows.replace(Key.LOCK, stored, nextAfter(stored, limitMillis), isWritten -> {
+        return rows.replace(RowKey.LOCK, stored, nextAfter(stored, limitMillis), isWritten -> {
             isHeld = isWritten;
             isWaiting &= !isWritten;
             if (isWritten && stored != null && !stored.released() && stored.holder() != holder) {
@@ -127,12 +127,12 @@ public final class RunLock {
     /** Returns the next step that lets another run begin, or null when it may. A last heartbeat can make a step fail. */
     public @Nullable Step release() {
         isHeld = false;
-        if (mayHold && rows.lacks(Key.LOCK)) {
-            return rows.read(Key.LOCK);
+        if (mayHold && rows.lacks(RowKey.LOCK)) {
+            return rows.read(RowKey.LOCK);
         }
-        if (mayHold && rows.get(Key.LOCK) instanceof Lock own && own.holder() == holder && !own.released()) {
+        if (mayHold && rows.get(RowKey.LOCK) instanceof Lock own && own.holder() == holder && !own.released()) {
             Lock released = new Lock(own.limitMillis(), holder, own.heartbeats(), true);
-            return rows.replace(Key.LOCK, own, released, isWritten -> mayHold = !isWritten);
+            return rows.replace(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
         }
         mayHold = false;
         return null;

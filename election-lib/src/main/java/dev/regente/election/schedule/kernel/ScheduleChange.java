@@ -1,6 +1,6 @@
 package dev.regente.election.schedule.kernel;
 
-import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.Row.ScheduleVersion;
 import java.time.Instant;
@@ -38,27 +38,27 @@ final class ScheduleChange {
     Step find(long token, Instant deployed, Instant now, boolean hasFormerName) {
         if (sinceToken == token && !since.isAfter(now)) {
             return null;
-        } else if (rows.lacks(Key.SCHEDULE)) {
-            return rows.read(Key.SCHEDULE);
+        } else if (rows.lacks(RowKey.SCHEDULE)) {
+            return rows.read(RowKey.SCHEDULE);
         }
         fingerprint = fingerprint == 0 ? slots.fingerprint() : fingerprint;
-        ScheduleVersion stored = (ScheduleVersion) rows.get(Key.SCHEDULE);
+        ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
         boolean differs = stored != null && stored.fingerprint() != fingerprint;
         // a time in the future comes from a clock that was ahead
         if (stored == null || differs || stored.since().isAfter(now)) {
             // a job of an older release has no such row, and its schedule is taken for unchanged
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
-            return rows.replace(Key.SCHEDULE, stored, own, isWritten -> {
+            return rows.replace(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {
                     notices.scheduleDiffers(stored.fingerprint());
                 }
             });
-        } else if (hasFormerName && rows.lacks(Key.FORMER)) {
-            return rows.read(Key.FORMER);
+        } else if (hasFormerName && rows.lacks(RowKey.FORMER)) {
+            return rows.read(RowKey.FORMER);
         }
         since = stored.since();
         sinceToken = token;
-        if (rows.get(Key.FORMER) instanceof Run former && !former.slot().isAfter(now)) {
+        if (rows.get(RowKey.FORMER) instanceof Run former && !former.slot().isAfter(now)) {
             since = former.slot().isAfter(since) ? former.slot() : since;
         }
         return null;

@@ -1,10 +1,10 @@
 package dev.regente.election.schedule.kernel;
 
-import static dev.regente.election.schedule.kernel.Row.Key.gapEnd;
-import static dev.regente.election.schedule.kernel.Row.Key.lastInGap;
+import static dev.regente.election.schedule.kernel.Row.RowKey.gapEnd;
+import static dev.regente.election.schedule.kernel.Row.RowKey.lastInGap;
 
 import dev.regente.election.schedule.kernel.Row.GapEnd;
-import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
 import java.time.Instant;
 import java.util.Set;
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * The gaps in the taken slots of a job. A leader whose clock is a day ahead takes a slot of tomorrow, and leaves a gap. The leaders
  * with the right time then run the slots in the gap.
  *
- * <p>A gap has two rows: the last slot that was taken in it or before it, and the slot that ends it. Only the {@value Key#GAPS} gaps that
+ * <p>A gap has two rows: the last slot that was taken in it or before it, and the slot that ends it. Only the {@value RowKey#GAPS} gaps that
  * end last are kept. The slots of a forgotten gap never run, and no slot runs twice: a gap is stored only after the take that leaves it,
  * and in three writes (empty its end, write its beginning, write its end), so that nobody pairs the rows of two gaps.
  */
@@ -41,7 +41,7 @@ final class SlotGaps {
     /** Returns the next read that {@link #at} needs, or null. If a gap is replaced between its two reads, a take in it fails. */
     @Nullable
     Step read() {
-        for (int gap = 0; gap < Key.GAPS; gap++) {
+        for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.lacks(lastInGap(gap))) {
                 return rows.read(lastInGap(gap));
             } else if (rows.get(lastInGap(gap)) != null && rows.lacks(gapEnd(gap))) {
@@ -53,8 +53,8 @@ final class SlotGaps {
 
     /** Returns the row with the last slot of the gap at this moment, or null if all slots at this time were taken. */
     @Nullable
-    Key at(Instant now) {
-        for (int gap = 0; gap < Key.GAPS; gap++) {
+    RowKey at(Instant now) {
+        for (int gap = 0; gap < RowKey.GAPS; gap++) {
             boolean isBeforeEnd = now.isBefore(endOf(gap)) || removed.contains(JobRule.GAP_ENDS);
             if (isBeforeEnd && rows.get(lastInGap(gap)) instanceof Run run && !now.isBefore(run.slot())) {
                 return lastInGap(gap);
@@ -77,7 +77,7 @@ final class SlotGaps {
         if (take == null || read != null) {
             return read;
         }
-        Key key = writes == 1 ? lastInGap(place) : gapEnd(place);
+        RowKey key = writes == 1 ? lastInGap(place) : gapEnd(place);
         Row next =
                 switch (writes) {
                     case 0 -> new GapEnd(Instant.EPOCH, writer);
@@ -92,9 +92,9 @@ final class SlotGaps {
     }
 
     /** Chooses the gap that ends first, apart from the one in use. Returns the next read for that, or null. */
-    private @Nullable Step choosePlace(Key inUse) {
+    private @Nullable Step choosePlace(RowKey inUse) {
         place = inUse.equals(lastInGap(0)) ? 1 : 0;
-        for (int gap = 0; gap < Key.GAPS; gap++) {
+        for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.lacks(gapEnd(gap))) {
                 return rows.read(gapEnd(gap));
             }

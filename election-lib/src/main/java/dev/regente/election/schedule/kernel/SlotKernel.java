@@ -1,7 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.Key;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.Step.Work;
 import java.time.Duration;
@@ -183,19 +183,19 @@ public final class SlotKernel {
             return null;
         } else if (isPaused(token)) {
             return null;
-        } else if (rows.lacks(Key.LAST)) {
-            return rows.read(Key.LAST);
+        } else if (rows.lacks(RowKey.LAST)) {
+            return rows.read(RowKey.LAST);
         }
-        Run last = (Run) rows.get(Key.LAST);
+        Run last = (Run) rows.get(RowKey.LAST);
         if (last == null || (last.token() == 0 && last.slot().isAfter(now))) {
             // a new job, or one that a node created whose clock was ahead
-            return write(Key.LAST, last, new Run(last == null ? deployed() : now, 0, true), () -> {});
+            return write(RowKey.LAST, last, new Run(last == null ? deployed() : now, 0, true), () -> {});
         } else if (!last.slot().isAfter(now) || last.token() > token || !(last.done() || settings.repeats())) {
-            return goOnAfter(Key.LAST, token, millis);
+            return goOnAfter(RowKey.LAST, token, millis);
         }
         // taken by a node whose clock was ahead, or this clock is behind
         Step read = gaps.read();
-        Key gap = read == null ? gaps.at(now) : null;
+        RowKey gap = read == null ? gaps.at(now) : null;
         return gap == null ? read : goOnAfter(gap, token, millis);
     }
 
@@ -210,7 +210,7 @@ public final class SlotKernel {
         return createdAt.isAfter(now) ? now : createdAt;
     }
 
-    private @Nullable Step goOnAfter(Key key, long token, long millis) {
+    private @Nullable Step goOnAfter(RowKey key, long token, long millis) {
         Run last = (Run) rows.get(key);
         if (last.token() > token && !removed.contains(JobRule.TOKENS_RISE)) {
             refuse(last, token);
@@ -273,7 +273,7 @@ public final class SlotKernel {
     }
 
     /** Takes an open slot again, or closes it without its work. */
-    private @Nullable Step resume(Key key, Run open, long token, long millis) {
+    private @Nullable Step resume(RowKey key, Run open, long token, long millis) {
         Work own = unansweredIn(key, open);
         Run again = new Run(open.slot(), token, false);
         if (!isLocked()) {
@@ -319,7 +319,7 @@ public final class SlotKernel {
      * Returns the unanswered take that has this value. Another node with the same token could have written it too, but only under the
      * lock: so the row must be read first, and the lock be taken afterwards.
      */
-    private @Nullable Work unansweredIn(Key key, Run stored) {
+    private @Nullable Work unansweredIn(RowKey key, Run stored) {
         return unanswered.stream()
                 .filter(take -> take.key().equals(key) && take.run().equals(stored))
                 .findFirst()
@@ -363,7 +363,7 @@ public final class SlotKernel {
         return step;
     }
 
-    private Step write(Key key, @Nullable Run stored, Run next, Runnable onSuccess) {
+    private Step write(RowKey key, @Nullable Run stored, Run next, Runnable onSuccess) {
         return rows.replace(key, stored, next, isWritten -> {
             if (isWritten) {
                 onSuccess.run();

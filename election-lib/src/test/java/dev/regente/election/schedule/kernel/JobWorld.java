@@ -1,8 +1,8 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
-import dev.regente.election.schedule.kernel.Row.Key;
 import dev.regente.election.schedule.kernel.Row.Lock;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import java.time.Duration;
@@ -68,7 +68,7 @@ final class JobWorld {
     private final Bounds bounds;
     private final Set<JobRule> removed;
     private final DueSlots slots;
-    private final Map<Key, Row> store = new LinkedHashMap<>();
+    private final Map<RowKey, Row> store = new LinkedHashMap<>();
     private final List<Node> nodes = new ArrayList<>();
     private final Map<Instant, Begin> begun = new LinkedHashMap<>();
     private final List<Instant> committed = new ArrayList<>();
@@ -229,7 +229,7 @@ final class JobWorld {
         if (!node.isPolling) {
             node.isPolling = true;
             node.isSlotLate =
-                    store.get(Key.LAST) instanceof Run last && last.slot().getEpochSecond() + setup.period() < time;
+                    store.get(RowKey.LAST) instanceof Run last && last.slot().getEpochSecond() + setup.period() < time;
             node.kernel.beginPoll(
                     new JobSettings(
                             setup.mode(), setup.repeats(), setup.catchUp(), node.limit, false, node.leadsGroup()),
@@ -275,7 +275,7 @@ final class JobWorld {
         look(node);
     }
 
-    private boolean replace(Node node, Key key, Row expected, Row next) {
+    private boolean replace(Node node, RowKey key, Row expected, Row next) {
         if (!Objects.equals(store.get(key), expected)) {
             return false;
         }
@@ -288,10 +288,10 @@ final class JobWorld {
     }
 
     private void heartbeat(Node node) {
-        Lock stored = (Lock) store.get(Key.LOCK);
+        Lock stored = (Lock) store.get(RowKey.LOCK);
         Lock next = node.lock.heartbeat(stored);
         if (next != null) {
-            replace(node, Key.LOCK, stored, next);
+            replace(node, RowKey.LOCK, stored, next);
         }
     }
 
@@ -311,7 +311,7 @@ final class JobWorld {
             check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
         }
         // a run that was silent may begin long after its take; in a transaction, the take comes with the commit
-        if (work.key().equals(Key.LAST) && !node.wasSilent && setup.mode() != Mode.IN_TRANSACTION) {
+        if (work.key().equals(RowKey.LAST) && !node.wasSilent && setup.mode() != Mode.IN_TRANSACTION) {
             check(work.run().token() >= tokenOfLastTake, "a token decreases");
             tokenOfLastTake = work.run().token();
         }

@@ -5,10 +5,12 @@ import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.LeaderOnly;
 import dev.regente.election.spring.LeadershipEvent;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
+import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ScheduledExecutorService;
@@ -17,6 +19,7 @@ import javax.sql.DataSource;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
@@ -69,9 +72,21 @@ class Orders {}
 
 @Component
 class NightlyReports {
-    @Scheduled(cron = "0 0 2 * * *")
+    @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
     @LeaderOnly
     void nightly() {}
+}
+
+@Component
+class HourlyBilling {
+    private final JdbcTemplate jdbc = new JdbcTemplate();
+
+    @Scheduled(cron = "0 0 * * * *", zone = "UTC")
+    @LeaderOnly(name = "billing", exactlyOnce = true)
+    void bill() {
+        Instant hour = CurrentSlot.get().orElseThrow();
+        jdbc.update("INSERT INTO invoice (billed_for) VALUES (?)", Timestamp.from(hour));
+    }
 }
 
 @Component
