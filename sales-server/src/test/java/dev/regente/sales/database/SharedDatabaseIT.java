@@ -108,18 +108,18 @@ class SharedDatabaseIT {
         }
     }
 
-    private static void awaitOpenTransaction(String url) throws SQLException {
+    private static void awaitSession(String url, String condition) throws SQLException {
         try (Connection connection = DriverManager.getConnection(url);
                 Statement statement = connection.createStatement()) {
             long end = System.nanoTime() + TimeUnit.MINUTES.toNanos(5);
             while (true) {
-                try (ResultSet row = statement.executeQuery(
-                        "SELECT count(*) FROM pg_stat_activity WHERE state = 'idle in transaction'")) {
+                try (ResultSet row =
+                        statement.executeQuery("SELECT count(*) FROM pg_stat_activity WHERE " + condition)) {
                     if (row.next() && row.getInt(1) > 0) {
                         return;
                     }
                 }
-                assertThat(System.nanoTime()).as("a transaction is open").isLessThan(end);
+                assertThat(System.nanoTime()).as("a session with " + condition).isLessThan(end);
             }
         }
     }
@@ -134,12 +134,20 @@ class SharedDatabaseIT {
                         SharedDatabase.open(url.replaceFirst("//[^/]+/", "//127.0.0.1:" + line.port() + "/"), "test");
                 SharedDatabase next = SharedDatabase.open(url, "test")) {
             vanishes.seal(3);
-            line.toCaller().cut();
             CompletableFuture<Throwable> end = new CompletableFuture<>();
             Thread writer = new Thread(
                     () -> end.complete(catchThrowable(() -> vanishes.apply(3, List.of(SEED)))), "vanishing-writer");
-            writer.start();
-            awaitOpenTransaction(url);
+            // The lock holds the writer inside its transaction until the line is cut.
+            try (Connection other = DriverManager.getConnection(url);
+                    Statement statement = other.createStatement()) {
+                other.setAutoCommit(false);
+                statement.execute("SELECT 1 FROM regente_fencing FOR UPDATE");
+                writer.start();
+                awaitSession(url, "wait_event_type = 'Lock'");
+                line.toCaller().cut();
+                other.rollback();
+            }
+            awaitSession(url, "state = 'idle in transaction'");
 
             next.seal(4);
             assertThat(next.apply(4, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
