@@ -1,7 +1,6 @@
 package dev.regente.sales.domain;
 
 import java.util.List;
-import java.util.Locale;
 
 /** The decision about a command, made in the order of the log. */
 public sealed interface Decision {
@@ -84,39 +83,43 @@ public sealed interface Decision {
 
     /** The reason why a command was declined. The words are part of the HTTP API. */
     enum Reason {
-        UNKNOWN_USER,
-        UNKNOWN_STORE,
-        UNKNOWN_CHAIN,
-        UNKNOWN_SALE,
-        UNKNOWN_IMPORT,
+        UNKNOWN_USER("unknown-user"),
+        UNKNOWN_STORE("unknown-store"),
+        UNKNOWN_CHAIN("unknown-chain"),
+        UNKNOWN_SALE("unknown-sale"),
+        UNKNOWN_IMPORT("unknown-import"),
         /** The returns exceed the sale. */
-        RETURN_TOO_LARGE,
+        RETURN_TOO_LARGE("return-too-large"),
         /** The sale has valid returns. */
-        HAS_RETURNS,
-        CPF_TAKEN,
+        HAS_RETURNS("has-returns"),
+        CPF_TAKEN("cpf-taken"),
         /** The id belongs to something with other content. */
-        OTHER_CONTENT,
+        OTHER_CONTENT("other-content"),
         /** The sale was already voided, by another manager or for another reason. */
-        ALREADY_VOID,
-        ACCOUNT_CLOSED,
+        ALREADY_VOID("already-void"),
+        ACCOUNT_CLOSED("account-closed"),
         /** Managers do not close their own account, so that one of them is always left. */
-        OWN_ACCOUNT,
-        NOT_A_MANAGER,
-        NOT_A_SELLER,
+        OWN_ACCOUNT("own-account"),
+        NOT_A_MANAGER("not-a-manager"),
+        NOT_A_SELLER("not-a-seller"),
         /** The date is after the coordinator's current date. */
-        FUTURE_DATE,
-        MANAGER_EXISTS,
-        NOT_EMPTY,
+        FUTURE_DATE("future-date"),
+        MANAGER_EXISTS("manager-exists"),
+        NOT_EMPTY("not-empty"),
         /** Too many wrong passwords; the account is locked for a while. */
-        LOCKED,
+        LOCKED("account-locked"),
         /** The session would expire before it starts. */
-        EXPIRED;
+        EXPIRED("expired");
+
+        private final String word;
+
+        Reason(String word) {
+            this.word = word;
+        }
 
         /** The word in HTTP responses. */
         public String word() {
-            return this == LOCKED
-                    ? "account-locked"
-                    : name().toLowerCase(Locale.ROOT).replace('_', '-');
+            return word;
         }
     }
 }
