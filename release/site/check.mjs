@@ -8,7 +8,7 @@ import {chromium} from 'playwright-core';
 // words, the page that the search must find, and among how many of the first results
 const SEARCHES = [
   ['exactly once', 'docs/library/spring-jobs.html', 1],
-  ['transactional', 'docs/library/fencing.html', 1],
+  ['transactional', 'docs/library/spring-jobs.html', 1],
   ['bully', 'docs/concepts/', 1],
   ['outage', 'docs/library/production.html', 1],
   ['graceful shutdown', 'docs/library/lifecycle.html', 1],

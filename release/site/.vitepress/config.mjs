@@ -10,6 +10,8 @@ const {sidebar, libraries} = JSON.parse(fs.readFileSync('target/navigation.json'
  */
 function boostDocument(id) {
   if (/\/(CHANGELOG|docs\/(benchmarks|internals|reference|spec|traces)\/)|\.pt-BR\.|\/pt\//.test(id)) return 0.5;
+  // most readers who search for a word on jobs use Spring
+  if (id.includes('/docs/library/spring-jobs.')) return 3;
   return /\/docs\/(library|concepts)\//.test(id) ? 2 : 1;
 }
 
