@@ -5,6 +5,7 @@ import static dev.regente.examples.kit.Replies.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.examples.kit.Line;
+import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
@@ -82,7 +83,13 @@ class AtmBankIT {
         List<String> options = List.of("--data", dir.toString(), "--demo-data", "--may-freeze", "--password-cost", "4");
         ExecutorService threads = Executors.newFixedThreadPool(CLIENTS + 1);
         try (LocalCluster cluster = new LocalCluster(
-                AtmServerCommand.class, dir, 3, LocalCluster.freePort(3), node -> options, this::countStaleWrites)) {
+                AtmServerCommand.class,
+                dir,
+                3,
+                LocalCluster.freePort(3),
+                node -> options,
+                this::countStaleWrites,
+                new Messages("pt", AtmServerCommand.class))) {
             openAccounts(cluster);
             List<Future<Void>> clients = new ArrayList<>();
             for (int i = 0; i < CLIENTS; i++) {

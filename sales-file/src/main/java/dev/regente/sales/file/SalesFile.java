@@ -145,29 +145,12 @@ public final class SalesFile {
 
         /** Creates hints for a file of this machine. */
         public Hints(String sheet, Charset encoding, Days.Order order, String store, String seller) {
-            this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of());
-        }
-
-        /** Creates hints without answers. */
-        public Hints(
-                String sheet,
-                Charset encoding,
-                Days.Order order,
-                String store,
-                String seller,
-                ZoneId zone,
-                Map<String, String> renamed) {
-            this(sheet, encoding, order, store, seller, zone, renamed, Answers.NONE);
+            this(sheet, encoding, order, store, seller, ZoneId.systemDefault(), Map.of(), Answers.NONE);
         }
 
         /** Returns these hints with other answers. */
         public Hints with(Answers given) {
             return new Hints(sheet, encoding, order, store, seller, zone, renamed, given);
-        }
-
-        /** Returns these hints with another order of day and month. */
-        public Hints with(Days.Order answer) {
-            return new Hints(sheet, encoding, answer, store, seller, zone, renamed, answers);
         }
 
         /** Returns these hints without the column of this heading. */

@@ -120,7 +120,8 @@ class ReleasedIdsTest {
     void fileRecordedWithRenamedColumnsIsRecognized() throws Exception {
         Map<String, String> names = Map.of("Cobrado XP", "amount", "Valor", "");
         Upload renamed = Upload.check(
-                NET_AND_GROSS, new SalesFile.Hints(null, null, null, "centro", null, Upload.HINTS.zone(), names));
+                NET_AND_GROSS,
+                new SalesFile.Hints(null, null, null, "centro", null, Upload.HINTS.zone(), names, Answers.NONE));
 
         assertThat(toRecord(renamed, false, Upload.check(NET_AND_GROSS, GROSS))).isEmpty();
     }

@@ -45,15 +45,9 @@ public final class LocalCluster implements AutoCloseable {
      * @param port the port of node 1 for clients; the other nodes use the following ports
      * @param options returns the options of a node by its number, except {@code --id}, {@code --peers} and {@code --port}
      * @param out receives each line that a node prints; called by several threads
+     * @param texts the texts in the language that the options give the nodes
      */
     public LocalCluster(
-            Class<?> command, Path logs, int nodes, int port, IntFunction<List<String>> options, Consumer<String> out)
-            throws IOException {
-        this(command, logs, nodes, port, options, out, new Messages("pt", command));
-    }
-
-    /** Starts nodes whose options give them the language of {@code texts}. */
-    LocalCluster(
             Class<?> command,
             Path logs,
             int nodes,

@@ -2,6 +2,7 @@ package dev.regente.examples.kit.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.examples.kit.Messages;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,8 +21,14 @@ class LocalClusterIT {
     @Test
     void clusterEndsIfNodeCannotStart(@TempDir Path dir) throws Exception {
         List<String> output = new CopyOnWriteArrayList<>();
-        try (LocalCluster cluster =
-                new LocalCluster(FailingNode.class, dir, 1, LocalCluster.freePort(1), node -> List.of(), output::add)) {
+        try (LocalCluster cluster = new LocalCluster(
+                FailingNode.class,
+                dir,
+                1,
+                LocalCluster.freePort(1),
+                node -> List.of(),
+                output::add,
+                new Messages("pt", FailingNode.class))) {
             cluster.restartEndedNodes(1);
         }
         assertThat(output).contains("--quota is at least 1").noneMatch(line -> line.contains("terminou"));

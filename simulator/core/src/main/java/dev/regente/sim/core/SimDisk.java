@@ -46,13 +46,6 @@ public final class SimDisk {
         return List.copyOf(records);
     }
 
-    /** All writes, durable or not, oldest first. */
-    public List<Value> written(String part, String store) {
-        List<Value> all = new ArrayList<>(durable(part, store));
-        all.addAll(unsynced(part, store));
-        return List.copyOf(all);
-    }
-
     Store open(String part, String name, Program program) {
         String key = key(part, name);
         Store store = stores.get(key);

@@ -11,23 +11,12 @@ import java.util.Set;
  * if the scenario names it under {@code always}; otherwise it is a finding. A problem that is no election property,
  * such as a kernel that throws, always fails the run.
  */
-public final class Claims implements Judge {
-    private final Map<String, Set<Assumption>> claims;
-    private final Set<String> always;
-    private final Assumptions assumptions;
-    private final PropositionEvaluator propositions;
-
-    /** Creates a judge with the claims of the algorithm and the names under {@code always}. */
-    public Claims(
-            Map<String, Set<Assumption>> claims,
-            Set<String> always,
-            Assumptions assumptions,
-            PropositionEvaluator propositions) {
-        this.claims = claims;
-        this.always = always;
-        this.assumptions = assumptions;
-        this.propositions = propositions;
-    }
+public record Claims(
+        Map<String, Set<Assumption>> claims,
+        Set<String> always,
+        Assumptions assumptions,
+        PropositionEvaluator propositions)
+        implements Judge {
 
     @Override
     public String excuse(String property) {

@@ -114,7 +114,8 @@ class DiskTest {
     void crashOfTheProcessAloneLosesNoWrite() {
         Simulation run = writer(1, new Conditions.Storage(Latency.fixed(500 * MILLI), false));
         run.run(100 * MILLI);
-        int written = run.disk(ONE).written("writer", "log").size();
+        int written = run.disk(ONE).durable("writer", "log").size()
+                + run.disk(ONE).unsynced("writer", "log").size();
         run.crash(ONE, false);
         assertThat(run.disk(ONE).durable("writer", "log")).hasSize(written).isEqualTo(upTo(written));
     }

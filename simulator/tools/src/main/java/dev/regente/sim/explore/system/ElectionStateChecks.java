@@ -53,13 +53,8 @@ public final class ElectionStateChecks implements StateChecks {
     private final AtOnce atOnce;
     private final List<Proposition> expected;
 
-    /** Creates the checks of a cluster with this promise. */
-    public ElectionStateChecks(AtOnce atOnce) {
-        this(atOnce, List.of());
-    }
-
     /** Creates checks that report an expected property first, if one step violates several. */
-    ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) {
+    public ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) {
         this.atOnce = atOnce;
         this.expected = expected;
     }
