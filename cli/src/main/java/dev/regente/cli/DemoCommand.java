@@ -45,20 +45,14 @@ public final class DemoCommand implements Callable<Integer> {
             description = "Run unattended: sell, kill, restart, check every sale; exit status 0 only if none was lost.")
     private boolean auto;
 
-    @Option(
-            names = "--seconds",
-            defaultValue = "30",
-            description = "With --auto: how long to sell, 10 to 3600 (default: 30).")
-    private int seconds;
+    @Option(names = "--seconds", description = "With --auto: how long to sell, 10 to 3600 (default: 30).")
+    private int seconds = 30;
 
     @Option(names = "--clients", defaultValue = "4", description = "With --auto: how many sell at once (default: 4).")
     private int clients;
 
-    @Option(
-            names = "--rate",
-            defaultValue = "100",
-            description = "With --auto: sales a second, all clients together (default: 100).")
-    private int rate;
+    @Option(names = "--rate", description = "With --auto: sales a second, all clients together (default: 100).")
+    private int rate = 100;
 
     @Option(names = "--json", paramLabel = "FILE", description = "With --auto: write the report there, as JSON.")
     private Path json;

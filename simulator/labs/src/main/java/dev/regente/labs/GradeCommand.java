@@ -37,12 +37,8 @@ final class GradeCommand extends LabCommand.Base {
             description = "A lab's name, or a directory with a lab.yaml.")
     private String lab;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "grades",
-            description = "Where grades and pages go (grades).")
-    private Path target;
+    @Option(names = "--out", paramLabel = "DIR", description = "Where grades and pages go (grades).")
+    private Path target = Path.of("grades");
 
     @Option(
             names = "--sheet",

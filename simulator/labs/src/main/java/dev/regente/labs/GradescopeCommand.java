@@ -25,13 +25,8 @@ final class GradescopeCommand extends LabCommand.Base {
             description = "Its name (see lab list), or a directory with a lab.yaml.")
     private String name;
 
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = "ZIP",
-            defaultValue = "autograder.zip",
-            description = "The file to write (autograder.zip).")
-    private Path target;
+    @Parameters(index = "1", arity = "0..1", paramLabel = "ZIP", description = "The file to write (autograder.zip).")
+    private Path target = Path.of("autograder.zip");
 
     @Option(
             names = "--secret",

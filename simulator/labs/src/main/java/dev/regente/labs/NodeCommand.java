@@ -48,13 +48,8 @@ final class NodeCommand extends LabCommand.Base {
     /** Long enough for a running peer to call again. */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    @Parameters(
-            index = "0",
-            arity = "0..1",
-            paramLabel = "DIR",
-            defaultValue = ".",
-            description = "The project (here).")
-    private Path project;
+    @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "The project (here).")
+    private Path project = Path.of(".");
 
     @Option(names = "--id", required = true, paramLabel = "N", description = "The number of this node.")
     private int id;

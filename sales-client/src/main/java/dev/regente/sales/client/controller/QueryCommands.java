@@ -116,12 +116,8 @@ public final class QueryCommands {
         @Mixin
         private Filter filter;
 
-        @Option(
-                names = "--limit",
-                paramLabel = "N",
-                defaultValue = "50",
-                description = "How many, 1 to 500 (default: 50).")
-        private int limit;
+        @Option(names = "--limit", paramLabel = "N", description = "How many, 1 to 500 (default: 50).")
+        private int limit = 50;
 
         @Option(names = "--after", paramLabel = "PLACE", description = "Continue from here: 'next' of the page before.")
         private String after;
@@ -136,12 +132,8 @@ public final class QueryCommands {
     /** Lists who did what, the latest first. */
     @Command(name = "audit", description = "Show the audit trail (managers only).")
     public static final class Audit extends SalesAction {
-        @Option(
-                names = "--limit",
-                paramLabel = "N",
-                defaultValue = "50",
-                description = "How many, 1 to 500 (default: 50).")
-        private int limit;
+        @Option(names = "--limit", paramLabel = "N", description = "How many, 1 to 500 (default: 50).")
+        private int limit = 50;
 
         @Override
         protected void run() throws SalesException {

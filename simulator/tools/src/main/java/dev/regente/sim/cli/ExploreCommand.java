@@ -83,12 +83,8 @@ final class ExploreCommand extends SimSubcommand {
     @Option(names = "--memory", paramLabel = "MIB", description = "Memory for states (default: 4/5 of the heap).")
     private Integer memory;
 
-    @Option(
-            names = "--time",
-            paramLabel = "SECONDS",
-            defaultValue = "600",
-            description = "Stop after this time (${DEFAULT-VALUE}).")
-    private long seconds;
+    @Option(names = "--time", paramLabel = "SECONDS", description = "Stop after this time (${DEFAULT-VALUE}).")
+    private long seconds = 600;
 
     @Option(names = "--all", description = "With bfs, go on after the first level in which something was found.")
     private boolean all;

@@ -31,12 +31,8 @@ final class ExportCommand extends SimSubcommand {
             description = "shiviz (a log), mermaid or plantuml (sequence diagrams).")
     private Export.Format format;
 
-    @Option(
-            names = "--from",
-            paramLabel = "TIME",
-            defaultValue = "0",
-            description = "Start of the part, like 3s (default: the beginning).")
-    private String from;
+    @Option(names = "--from", paramLabel = "TIME", description = "Start of the part, like 3s (default: the beginning).")
+    private String from = "0";
 
     @Option(names = "--to", paramLabel = "TIME", description = "End of the part, like 5s (default: the end).")
     private String to;

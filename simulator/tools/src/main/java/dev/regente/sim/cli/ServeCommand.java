@@ -37,12 +37,8 @@ final class ServeCommand extends SimSubcommand {
     @Mixin
     private ScenarioOptions changes;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            defaultValue = "regente-runs",
-            description = "Where runs are saved (${DEFAULT-VALUE}).")
-    private Path out;
+    @Option(names = "--out", paramLabel = "DIR", description = "Where runs are saved (${DEFAULT-VALUE}).")
+    private Path out = Path.of("regente-runs");
 
     @Override
     int run() throws IOException {

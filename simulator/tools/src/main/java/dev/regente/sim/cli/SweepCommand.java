@@ -56,18 +56,11 @@ final class SweepCommand extends SimSubcommand {
     @Option(names = "--jobs", description = "How many runs at a time; as many as there are cores if left out.")
     private Integer jobs;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description = "Where results go (${DEFAULT-VALUE}).",
-            defaultValue = "sweep-results")
-    private Path out;
+    @Option(names = "--out", paramLabel = "DIR", description = "Where results go (${DEFAULT-VALUE}).")
+    private Path out = Path.of("sweep-results");
 
-    @Option(
-            names = "--keep",
-            description = "How many failing runs to keep as .run files (${DEFAULT-VALUE}).",
-            defaultValue = "20")
-    private int keep;
+    @Option(names = "--keep", description = "How many failing runs to keep as .run files (${DEFAULT-VALUE}).")
+    private int keep = 20;
 
     @Option(names = "--quiet", description = "Show no progress.")
     private boolean quiet;
