@@ -56,7 +56,7 @@ class ReleasedJobIT {
         for (int turn = 1; turn <= 12; turn++) {
             int token = turn;
             await(() -> jobs.get(token % 2).applyAsInt(token) > 0);
-            Thread.sleep(turn % 3 * 30); // leaves a gap
+            Thread.sleep(turn % 3 * 30L); // leaves a gap
         }
         assertThat(ran).isSorted().doesNotHaveDuplicates();
         assertThat(SlotStore.inFiles(directory).read("job/schedule").map(Slot::time))

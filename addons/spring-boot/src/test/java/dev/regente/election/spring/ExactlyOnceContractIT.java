@@ -55,7 +55,7 @@ import org.springframework.transaction.annotation.Transactional;
 /** An exactly-once job of two instances on real databases, with both transaction managers. The test polls the job in place of a scheduler. */
 class ExactlyOnceContractIT {
     private static final Duration PERIOD = Duration.ofDays(3650);
-    private static final Instant DUE = Schedule.every(PERIOD).next(Instant.now().minus(PERIOD));
+    private final Instant due = Schedule.every(PERIOD).next(Instant.now().minus(PERIOD));
 
     private static EmbeddedPostgres postgres;
     private static MariaDb mariaDb;
@@ -203,7 +203,7 @@ class ExactlyOnceContractIT {
     private void makeSlotDue() throws Exception {
         jdbc.update("DELETE FROM invoice");
         SlotStore store = SlotStore.inDatabase(own);
-        store.replace("billing", store.read("billing").orElseThrow(), new Slot(DUE.minus(PERIOD), token++, true));
+        store.replace("billing", store.read("billing").orElseThrow(), new Slot(due.minus(PERIOD), token++, true));
     }
 
     private List<Long> invoices() {
@@ -215,7 +215,7 @@ class ExactlyOnceContractIT {
             instance.poll(token++);
             return SlotStore.inDatabase(own)
                     .read("billing")
-                    .filter(last -> last.done() && last.time().equals(DUE))
+                    .filter(last -> last.done() && last.time().equals(due))
                     .isPresent();
         });
     }
@@ -231,7 +231,7 @@ class ExactlyOnceContractIT {
             for (String hit; (hit = runWith(fault, hits.size(), old, next)) != null; ) {
                 assertThat(invoices())
                         .as("%s at call %d, %s", fault, hits.size(), hit)
-                        .containsExactly(DUE.toEpochMilli());
+                        .containsExactly(due.toEpochMilli());
                 hits.add(hit);
             }
             assertThat(hits).contains("commit", "executeUpdate", "getConnection");
@@ -297,6 +297,6 @@ class ExactlyOnceContractIT {
         assertThat(instance.job().whyNotRunning()).isPresent();
         afterWrite = any -> {};
         pollUntilDone(instance);
-        assertThat(invoices()).containsExactly(DUE.toEpochMilli());
+        assertThat(invoices()).containsExactly(due.toEpochMilli());
     }
 }

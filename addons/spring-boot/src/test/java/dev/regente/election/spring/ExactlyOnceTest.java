@@ -37,8 +37,7 @@ import org.springframework.transaction.annotation.Transactional;
 @Tag("slow")
 class ExactlyOnceTest {
     private static final Duration YEAR = Duration.ofDays(365);
-    private static final Instant NEWEST =
-            Schedule.every(YEAR).next(Instant.now().minus(YEAR));
+    private final Instant newest = Schedule.every(YEAR).next(Instant.now().minus(YEAR));
 
     private static DataSource database;
     private static Instant failingSlot;
@@ -103,8 +102,8 @@ class ExactlyOnceTest {
         new JdbcTemplate(database).execute("CREATE TABLE invoice (slot BIGINT)");
     }
 
-    private static Instant yearsAgo(int years) {
-        return NEWEST.minus(YEAR.multipliedBy(years));
+    private Instant yearsAgo(int years) {
+        return newest.minus(YEAR.multipliedBy(years));
     }
 
     private static List<Instant> invoices() {
@@ -126,7 +125,7 @@ class ExactlyOnceTest {
 
             failingSlot = null;
             assertThat(jobs.jobs().get(0).job().runDue(election.lead(9))).isEqualTo(3);
-            assertThat(invoices()).containsExactly(yearsAgo(3), yearsAgo(2), yearsAgo(1), NEWEST);
+            assertThat(invoices()).containsExactly(yearsAgo(3), yearsAgo(2), yearsAgo(1), newest);
             assertThat(jobs.jobs().get(0).job().whyNotRunning()).isEmpty();
 
             ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
@@ -141,7 +140,7 @@ class ExactlyOnceTest {
         failingSlot = null;
         try (var context = TestContext.start(election, CatchesUpTwo.class)) {
             context.getBean(LeaderOnlyJobs.class).jobs().get(0).job().runDue(election);
-            assertThat(invoices()).containsExactly(yearsAgo(oldestInvoice), NEWEST);
+            assertThat(invoices()).containsExactly(yearsAgo(oldestInvoice), newest);
         }
     }
 

@@ -85,7 +85,7 @@ final class InterruptedCalls {
             throw new SQLException("the answer is lost, for the test", "08006");
         }
         Class<?> type = method.getReturnType();
-        return type == Connection.class && target instanceof DataSource || Statement.class.isAssignableFrom(type)
+        return (type == Connection.class && target instanceof DataSource) || Statement.class.isAssignableFrom(type)
                 ? wrap(type, result)
                 : result;
     }

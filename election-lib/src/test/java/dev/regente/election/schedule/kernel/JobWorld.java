@@ -125,7 +125,8 @@ final class JobWorld {
                     "the group outbids a leader that is on time");
             if (elections < bounds.elections()) {
                 elections++;
-                token = leadsGroup() ? stored + 1 : (lastToken = Math.max(lastToken, stored) + 1);
+                lastToken = leadsGroup() ? lastToken : Math.max(lastToken, stored) + 1;
+                token = leadsGroup() ? stored + 1 : lastToken;
             }
         }
     }

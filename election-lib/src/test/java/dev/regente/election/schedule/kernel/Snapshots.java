@@ -25,7 +25,7 @@ final class Snapshots {
         }
     };
 
-    private final Map<Object, Object> seen = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, Object> seen = new IdentityHashMap<>();
     private long hash;
 
     private Snapshots() {}
