@@ -26,12 +26,12 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
 
     /** What the new disk is waiting for, and the nodes that are not connected; empty if it is not waiting. */
     static String waitReason(Explanation state) {
-        if (state.key().equals("does-not-answer")) {
+        if (state.key().equals(Explanation.DOES_NOT_ANSWER)) {
             return "the node does not answer";
         }
         StringBuilder text = new StringBuilder();
         for (Explanation.Detail detail : state.details()) {
-            if (detail.name().equals("mute")) {
+            if (detail.name().equals(Explanation.NON_VOTING)) {
                 text.append(detail.value());
             } else if (text.length() > 0
                     && detail.name().matches("n[0-9]+")
@@ -45,7 +45,7 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
     /** Whether this event says that the disk votes already. */
     static boolean showsOwnRecord(ElectionEvent event) {
         return event.kind() == ElectionEvent.Kind.EXPLAIN
-                && event.explanation().key().equals("nothing-to-replace");
+                && event.explanation().key().equals(Explanation.NOTHING_TO_REPLACE);
     }
 
     int run() {
@@ -56,7 +56,7 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
             String lastReason = "";
             for (long waited = 0; waited < TIMEOUT_MILLIS; waited += POLL_MILLIS) {
                 Explanation state = election.explain();
-                if (state.key().equals("stopped") || state.key().equals("halted")) {
+                if (state.key().equals(Explanation.STOPPED) || state.key().equals(Explanation.HALTED)) {
                     return fail("the node gave up before it was done: " + state, ExitCode.SOFTWARE);
                 }
                 String reason = waitReason(state);

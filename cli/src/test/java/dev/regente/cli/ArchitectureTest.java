@@ -151,6 +151,60 @@ class ArchitectureTest {
         assertThat(readers).as("callers of System.nanoTime").containsExactly("dev.regente.election.loop.NanoClock");
     }
 
+    /**
+     * The classes behind {@code Election}, from the top down. Each may use only those after it, so they have no cycles, and none knows the
+     * front door. {@code Election.LeaderWork} is exempt, because the released {@code Lead} takes one.
+     */
+    @Test
+    void classesBehindElectionDependOnlyDownwards() {
+        List<String> front = List.of(
+                "Election",
+                "ElectionBuilder",
+                "ElectionControl",
+                "ElectionNode",
+                "NamedElectionBuilder",
+                "Members",
+                "WarmUp");
+        List<String> behind = List.of(
+                "PeerSettings",
+                "SingleElectionNode",
+                "NamedElectionsNode",
+                "Node",
+                "Generation",
+                "LocalElection",
+                "MajorityDriver",
+                "ElectionDriver",
+                "NetworkSettings",
+                "ElectionState",
+                "Callbacks",
+                "AllMetrics");
+        String root = "dev.regente.election";
+        Set<String> internal = new TreeSet<>();
+        Set<String> upwards = new TreeSet<>();
+        for (JavaClass type : main.that(resideInAPackage(root))) {
+            String from = outermost(type).substring(root.length() + 1);
+            if (front.contains(from) || from.equals("package-info")) {
+                continue;
+            }
+            if (type.isTopLevelClass() && !isPublicApi(type)) {
+                internal.add(from);
+            }
+            type.getDirectDependenciesFromSelf().stream()
+                    .map(dependency -> dependency.getTargetClass().getBaseComponentType())
+                    .filter(used -> used.getPackageName().equals(root)
+                            && !used.getSimpleName().equals("LeaderWork"))
+                    .map(used -> outermost(used).substring(root.length() + 1))
+                    // the public values, such as Attachment, stand between the driver and the state
+                    .filter(to -> front.contains(to)
+                            || (behind.contains(to)
+                                    && behind.indexOf(to)
+                                            < behind.indexOf(behind.contains(from) ? from : "NetworkSettings")))
+                    .forEach(to -> upwards.add(from + " -> " + to));
+        }
+        assertThat(internal).as("the package-private classes").containsExactlyInAnyOrderElementsOf(behind);
+        assertThat(upwards).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"dev.regente.(**)", "dev.regente.sim.(*)..", "dev.regente.sales.(*).."})
     void packagesHaveNoCycles(String slices) {

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * @param <M> the messages of your protocol
  */
 public final class Attachment<M> {
+    /** The name of the kernel of the election itself, and of its channel. */
+    static final String ELECTION = "election";
+
     private final String name;
     private final Kernel<M> kernel;
     private final MessageCodec<M> codec;
@@ -53,9 +56,9 @@ public final class Attachment<M> {
     private volatile @Nullable KernelHost<M> host;
 
     private Attachment(String name, Kernel<M> kernel, MessageCodec<M> codec) {
-        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(LocalElection.SINGLE)) {
+        if (!name.matches("[a-z0-9-]{1,20}") || name.equals(ELECTION)) {
             throw new IllegalArgumentException("an attachment's name has 1 to 20 lower-case letters, digits and hyphens"
-                    + " and is not '" + LocalElection.SINGLE + "'; this one is '" + name + "'");
+                    + " and is not '" + ELECTION + "'; this one is '" + name + "'");
         }
         this.name = name;
         this.kernel = Objects.requireNonNull(kernel, "kernel");
@@ -194,8 +197,9 @@ public final class Attachment<M> {
         fromElection.apply(event).forEach(host::requestNow);
     }
 
-    /** Opens the stores of the kernel, for the node of this election. */
-    KernelSetup<M> open(NodeStorage storage, ElectionDriver election) throws StorageException {
+    /** Opens the stores of the kernel, for an election with this state, which takes {@code requests} on the event loop. */
+    KernelSetup<M> open(NodeStorage storage, ElectionState state, Consumer<ElectionRequest> requests)
+            throws StorageException {
         Map<String, Store> opened = new TreeMap<>();
         for (Map.Entry<String, Predicate<Value>> each : stores.entrySet()) {
             String file = name + "-" + each.getKey();
@@ -203,7 +207,7 @@ public final class Attachment<M> {
             opened.put(
                     each.getKey(), startsAfresh == null ? storage.records(file) : storage.journal(file, startsAfresh));
         }
-        setup = new KernelSetup<>(name, kernel, codec, opened, new Listener(election), null, null);
+        setup = new KernelSetup<>(name, kernel, codec, opened, new Listener(state, requests), null, null);
         return setup;
     }
 
@@ -213,24 +217,26 @@ public final class Attachment<M> {
     }
 
     private final class Listener implements KernelSetup.Listener {
-        private final ElectionDriver election;
+        private final ElectionState state;
+        private final Consumer<ElectionRequest> requests;
 
-        Listener(ElectionDriver election) {
-            this.election = election;
+        Listener(ElectionState state, Consumer<ElectionRequest> requests) {
+            this.state = state;
+            this.requests = requests;
         }
 
         @Override
         public void published(Notice notice, long nanos) {
             boolean isHandled = tap.test(notice);
-            toElection.apply(notice).forEach(request -> election.ask(election.translate(request)));
+            toElection.apply(notice).forEach(requests);
             if (!isHandled) {
-                election.state.call("the listener of " + name, () -> listener.accept(notice));
+                state.call("the listener of " + name, () -> listener.accept(notice));
             }
         }
 
         @Override
         public void explained(Explanation explanation, long nanos) {
-            election.state.callIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
+            state.callIfIdle("the explanations of " + name, () -> explanations.accept(explanation));
         }
     }
 }

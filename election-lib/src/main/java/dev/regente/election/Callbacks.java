@@ -7,7 +7,6 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.members.MemberRights;
 import dev.regente.election.protocol.ElectionAsk;
-import dev.regente.election.runtime.ElectionMeter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -183,76 +182,5 @@ final class Callbacks {
     @Nullable
     String electedFailure() {
         return electedFailure;
-    }
-
-    /** Forwards all calls to several metrics. Their exceptions are logged. */
-    static final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
-        static final AllMetrics NONE = new AllMetrics(List.of());
-
-        private final List<ElectionMetrics> all;
-        private final AtomicBoolean failed = new AtomicBoolean();
-
-        AllMetrics(List<ElectionMetrics> all) {
-            this.all = all;
-        }
-
-        private void each(Consumer<ElectionMetrics> call) {
-            for (ElectionMetrics metrics : all) {
-                try {
-                    call.accept(metrics);
-                } catch (Throwable e) {
-                    // most are called on the event loop, which must not fail with them
-                    if (!failed.getAndSet(true)) {
-                        SupervisedThread.log(() ->
-                                LOG.error("metrics of the application failed (further failures are not logged)", e));
-                    }
-                }
-            }
-        }
-
-        @Override
-        public void electionBegan(String cause) {
-            each(metrics -> metrics.electionBegan(cause));
-        }
-
-        @Override
-        public void elected(long token) {
-            each(metrics -> metrics.elected(token));
-        }
-
-        @Override
-        public void revoked(RevokeReason reason, long tenureNanos) {
-            each(metrics -> metrics.revoked(reason, tenureNanos));
-        }
-
-        @Override
-        public void leadExtended(long slackNanos) {
-            each(metrics -> metrics.leadExtended(slackNanos));
-        }
-
-        @Override
-        public void recordDurable(long nanos) {
-            each(metrics -> metrics.recordDurable(nanos));
-        }
-
-        @Override
-        public void echo(int peer, long nanos) {
-            each(metrics -> metrics.echo(peer, nanos));
-        }
-
-        @Override
-        public void heartbeatsMissed(int leader, long count) {
-            each(metrics -> metrics.heartbeatsMissed(leader, count));
-        }
-
-        @Override
-        public void paused(long nanos) {
-            each(metrics -> metrics.paused(nanos));
-        }
-
-        @Override
-        public void callbackFailed(String callback) {
-            each(metrics -> metrics.callbackFailed(callback));
-        }
     }
 }

@@ -33,15 +33,15 @@ import java.util.function.Supplier;
  */
 public final class Election implements LeaderElection, AutoCloseable {
     private final Node node;
-    private final LocalElection participant;
+    private final LocalElection local;
     private final ElectionState state;
     private final ElectionControl control;
 
-    Election(Node node, LocalElection participant) {
+    Election(Node node, LocalElection local) {
         this.node = node;
-        this.participant = participant;
-        this.state = participant.state;
-        this.control = new ElectionControl(node, participant);
+        this.local = local;
+        this.state = local.state;
+        this.control = new ElectionControl(node, local);
     }
 
     /**
@@ -62,10 +62,8 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException if the election runs or was closed, also during this call; nothing is changed
      */
     public Election start() throws ElectionStartException {
-        if (!name().isEmpty()) {
-            throw new IllegalStateException("an election is started once");
-        }
-        Attachment.checkNames(participant.attachments);
+        requireOwnNode("an election is started once");
+        Attachment.checkNames(local.attachments);
         node.start();
         return this;
     }
@@ -125,7 +123,7 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /** Returns the addresses of the applications that nodes told this one, by node. A node may have ended since. */
     public Map<NodeId, Service> services() {
-        return participant.services();
+        return local.services();
     }
 
     // --- giving up the leadership
@@ -140,12 +138,12 @@ public final class Election implements LeaderElection, AutoCloseable {
      */
     public CompletableFuture<HandOffResult> handOff(int target) {
         NodeId to = target == 0 ? null : NodeId.of(target);
-        if (participant.last == null && state.hasLeft()) {
+        if (local.last == null && state.hasLeft()) {
             return CompletableFuture.completedFuture(new HandOffResult(false, to, "stopped"));
         }
         return config().safety() == Safety.CLASSIC
                 ? CompletableFuture.completedFuture(new HandOffResult(false, to, "no-hand-off-at-classic"))
-                : participant.run().handOff(to);
+                : local.driver().handOff(to);
     }
 
     /** Gives up the leadership, if this node has it. The node is then no candidate for this long. */
@@ -160,10 +158,14 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
      */
     public void stop() {
-        if (!name().isEmpty()) {
-            throw new IllegalStateException("an election of a node with many is closed, and opened again");
-        }
+        requireOwnNode("an election of a node with many is closed, and opened again");
         node.stop();
+    }
+
+    private void requireOwnNode(String otherwise) {
+        if (!name().isEmpty()) {
+            throw new IllegalStateException(otherwise);
+        }
     }
 
     /**
@@ -174,7 +176,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      */
     @Override
     public void close() {
-        node.close(this);
+        node.close(local);
     }
 
     // --- diagnosis
@@ -185,10 +187,12 @@ public final class Election implements LeaderElection, AutoCloseable {
      * second.
      */
     public Explanation explain() {
-        Explanation answer = node.explain(() -> participant.run().explain(), List.of(participant));
+        Explanation answer = node.explain(() -> local.driver().explain(), List.of(local));
         String failure = state.stopped();
-        return failure != null || answer.key().equals("stopped") || (state.hasLeft() && !name().isEmpty())
-                ? Explanation.of("stopped").with("reason", failure == null ? "closed" : failure)
+        // a named election may have left while its node runs
+        boolean hasLeft = state.hasLeft() && !answer.key().equals(Explanation.NOT_STARTED);
+        return failure != null || hasLeft || answer.key().equals(Explanation.STOPPED)
+                ? Explanation.of(Explanation.STOPPED).with("reason", failure == null ? "closed" : failure)
                 : answer;
     }
 
@@ -197,8 +201,10 @@ public final class Election implements LeaderElection, AutoCloseable {
      * an observer.
      */
     public Optional<String> whyMute() {
-        ElectionDriver run = participant.last;
-        return run == null ? Optional.empty() : run.loop().query(run::whyMute).flatMap(why -> why);
+        ElectionDriver driver = local.last;
+        return driver == null
+                ? Optional.empty()
+                : driver.loop().query(driver::whyNonVoting).flatMap(why -> why);
     }
 
     /**
@@ -206,11 +212,11 @@ public final class Election implements LeaderElection, AutoCloseable {
      * seconds after that. Clocks may differ by {@link ElectionBuilder#clockTolerance}; a larger difference is logged.
      */
     public ClockComparison clocks() {
-        ElectionDriver run = participant.last;
+        ElectionDriver driver = local.last;
         Duration tolerance = config().clockTolerance();
-        return run == null
+        return driver == null
                 ? ClockComparison.of(config().self(), Map.of(), tolerance)
-                : run.loop().compareClocks(tolerance);
+                : driver.loop().compareClocks(tolerance);
     }
 
     @Override
@@ -220,12 +226,12 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /** Returns the name of this election on its {@link ElectionNode}; empty for an election on a node of its own. */
     public String name() {
-        return participant.name;
+        return local.name;
     }
 
     /** Returns the configuration of this node. */
     public ElectionConfig config() {
-        return participant.config();
+        return local.config();
     }
 
     /** Returns the port on which this node listens. */
@@ -243,8 +249,8 @@ public final class Election implements LeaderElection, AutoCloseable {
         return control;
     }
 
-    LocalElection participant() {
-        return participant;
+    LocalElection local() {
+        return local;
     }
 
     // --- earlier names

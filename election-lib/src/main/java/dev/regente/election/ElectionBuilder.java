@@ -1,22 +1,23 @@
 package dev.regente.election;
 
+import static dev.regente.election.ElectionConfig.check;
+
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.members.MemberRights;
 import dev.regente.election.protocol.ElectionAsk;
-import dev.regente.election.tcp.Address;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +28,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ElectionBuilder {
     /** The priority of a voter that never leads: it makes the voter a witness. */
-    public static final int NEVER = Integer.MIN_VALUE;
-
-    private static final int MAX_NODES = 64;
+    public static final int NEVER = ElectionConfig.NEVER;
 
     private static final Duration LEASE = Duration.ofMillis(500);
 
     private final String cluster;
-    private @Nullable LeaseStore register;
+    private @Nullable LeaseStore store;
     private int self;
-    private final Map<Integer, Member> members = new LinkedHashMap<>();
+    private final PeerSettings peers = new PeerSettings();
     private @Nullable String bind;
     private Safety safety = Safety.LEASED;
     private Algorithm algorithm = Algorithm.BULLY;
@@ -59,8 +58,6 @@ public final class ElectionBuilder {
     private final TreeSet<String> singleElectionMethods = new TreeSet<>();
 
     private final List<Attachment<?>> attachments = new ArrayList<>();
-
-    private record Member(String address, Roster.Role role, int priority) {}
 
     ElectionBuilder(String cluster) {
         this.cluster = cluster;
@@ -85,7 +82,7 @@ public final class ElectionBuilder {
      * to each other only with a {@link Security.SharedKey}; without one, a killed leader is noticed when its lease is over.
      */
     public ElectionBuilder register(LeaseStore store) {
-        register = Objects.requireNonNull(store, "register");
+        this.store = Objects.requireNonNull(store, "register");
         return this;
     }
 
@@ -103,30 +100,7 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException with one line that shows what is wrong
      */
     public ElectionBuilder peers(String list) {
-        for (String entry : list.split(",", -1)) {
-            int equals = entry.indexOf('=');
-            String number = equals < 0 ? "" : entry.substring(0, equals).strip();
-            if (!number.matches("[1-9][0-9]{0,8}")) {
-                throw new IllegalArgumentException("'" + entry.strip()
-                        + "' is not a peer like 1=127.0.0.1:7101 (several are separated by commas)");
-            }
-            String place = entry.substring(equals + 1).strip();
-            if (place.contains("://")) {
-                // throws, with a message that names the mistake
-                Address.parse(place);
-            }
-            String[] parts = place.split("/", -1);
-            Role memberRole = Role.VOTER;
-            int memberPriority = 0;
-            for (int i = 1; i < parts.length; i++) {
-                if (parts[i].startsWith("priority=")) {
-                    memberPriority = parsePriority(parts[i].substring("priority=".length()), entry);
-                } else {
-                    memberRole = Role.parse(parts[i]);
-                }
-            }
-            member(Integer.parseInt(number), parts[0], memberRole, memberPriority);
-        }
+        peers.parse(list);
         return this;
     }
 
@@ -138,13 +112,7 @@ public final class ElectionBuilder {
 
     /** Adds a node, with its role and priority. */
     public ElectionBuilder member(int id, String address, Role memberRole, int memberPriority) {
-        Address.parse(address);
-        if (members.put(id, new Member(address, memberRole.toRosterRole(), memberPriority)) != null) {
-            throw new IllegalArgumentException("node " + id + " is listed twice");
-        }
-        if (members.size() > MAX_NODES) {
-            throw new IllegalArgumentException("more than " + MAX_NODES + " nodes");
-        }
+        peers.add(id, address, memberRole, memberPriority);
         return this;
     }
 
@@ -152,18 +120,6 @@ public final class ElectionBuilder {
     @Deprecated
     public ElectionBuilder member(int id, String address, Roster.Role memberRole, int memberPriority) {
         return member(id, address, Role.valueOf(memberRole.name()), memberPriority);
-    }
-
-    private static int parsePriority(String text, String entry) {
-        if (text.equals("never")) {
-            return NEVER;
-        }
-        try {
-            return Integer.parseInt(text);
-        } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(
-                    "'" + text + "' in '" + entry.strip() + "' is not a priority: that is a whole number, or never");
-        }
     }
 
     /** @deprecated use {@link Role#parse} */
@@ -471,7 +427,7 @@ public final class ElectionBuilder {
                     + " a shared key does not say who asks");
         }
         LocalElection single = new LocalElection("", config(), callbacks.copy(), List.copyOf(attachments));
-        return new Election(new Node(single.config(), single, null, warmsUp), single);
+        return new Election(new SingleElectionNode(single, warmUp()), single);
     }
 
     /**
@@ -481,7 +437,7 @@ public final class ElectionBuilder {
      * @throws IllegalArgumentException as {@link #build}
      */
     public Members members() {
-        int first = members.isEmpty() ? 1 : members.keySet().iterator().next();
+        int first = peers.firstNumber();
         return new Members(withPeers(first), NodeId.of(self == 0 ? first : self));
     }
 
@@ -499,98 +455,67 @@ public final class ElectionBuilder {
         }
         ElectionConfig config = config();
         callbacks.checkLevel(config.safety());
-        return new ElectionNode(new Node(config, null, callbacks.check, warmsUp));
+        return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, warmUp()));
     }
 
-    /** Creates a member. A voter of priority {@link #NEVER} becomes a witness. */
-    static Roster.Member ranked(NodeId id, Roster.Role role, int priority) {
-        if (priority != NEVER) {
-            return new Roster.Member(id, role, priority);
-        }
-        return new Roster.Member(id, role == Roster.Role.VOTER ? Roster.Role.WITNESS : role, 0);
-    }
-
-    /** Refuses settings that have no meaning with a lease store. */
-    private void checkRegister() {
-        Map<String, Boolean> refused = new LinkedHashMap<>();
-        refused.put("node: the register gives each node its number", self != 0);
-        refused.put("peers: the candidates find each other in the register", !members.isEmpty());
-        refused.put("data: the register keeps what must last", data != null);
-        boolean keepsKey = register.settings().keepsKey();
-        refused.put(
-                "security: the key of the candidates lies in the register",
-                keepsKey && !security.equals(Security.NONE));
-        refused.put(
-                "security: a certificate needs a fixed node number; use a shared key",
-                security instanceof Security.Certificates);
-        refused.put("attach: other kernels need fixed peers", !attachments.isEmpty());
-        refused.put("role: " + ElectionConfig.ALL_MAY_LEAD, role != null && role != Roster.Role.VOTER);
-        refused.forEach((why, isSet) -> {
-            if (isSet) {
-                throw new IllegalArgumentException(why);
-            }
-        });
+    /** The failover with a lease store waits for the store, and gains nothing from a warm JVM. */
+    private Consumer<BooleanSupplier> warmUp() {
+        Algorithm chosen = algorithm;
+        return warmsUp && store == null ? isRunning -> WarmUp.beginOnce(chosen, isRunning) : isRunning -> {};
     }
 
     private ElectionConfig config() {
-        if (register != null) {
-            checkRegister();
-            // until the start, when it gets its own
-            NodeId any = NodeId.of(1);
-            String listens = bind == null ? "0.0.0.0:0" : bind;
-            return config(any, List.of(new Roster.Member(any, Roster.Role.VOTER, 0)), Map.of(any, listens), listens)
-                    .named(priority == null ? 0 : priority, preemption, asksBeforeHandOff);
-        }
-        if (self < 1) {
-            throw new IllegalArgumentException("the id of this node is 1 or more, not " + self);
-        }
-        if (!members.isEmpty() && (data == null) == !volatileData) {
-            throw new IllegalArgumentException(
-                    data == null
-                            ? "this node needs a data directory: data(...), or volatileData() for a node that forgets"
-                            : "a node has a data directory or is volatile, not both");
-        }
+        return store == null ? withMajority() : withLeaseStore();
+    }
+
+    private ElectionConfig withMajority() {
+        check(self >= 1, "the id of this node is 1 or more, not " + self);
+        check(
+                peers.isEmpty() || data != null || volatileData,
+                "this node needs a data directory: data(...), or volatileData() for a node that forgets");
+        check(peers.isEmpty() || data == null || !volatileData, "a node has a data directory or is volatile, not both");
         return withPeers(self);
     }
 
     private ElectionConfig withPeers(int number) {
-        if (members.isEmpty()) {
-            throw new IllegalArgumentException(
-                    "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
-        }
-        if (!members.containsKey(number)) {
-            throw new IllegalArgumentException(
-                    "node " + number + " is not among the peers " + members.keySet() + ": list this node too");
-        }
-        Map<NodeId, String> addresses = new LinkedHashMap<>();
-        List<Roster.Member> all = new ArrayList<>();
-        members.forEach((id, member) -> {
-            boolean own = id == number;
-            all.add(ranked(
-                    NodeId.of(id),
-                    own && role != null ? role : member.role(),
-                    own && priority != null ? priority : member.priority()));
-            addresses.put(NodeId.of(id), member.address());
-        });
-        return config(
-                NodeId.of(number),
-                all,
-                addresses,
-                bind == null ? members.get(number).address() : bind);
+        Roster roster = peers.roster(number, role, priority);
+        Map<NodeId, String> addresses = peers.addresses();
+        NodeId id = NodeId.of(number);
+        return config(id, roster, addresses, bind == null ? addresses.get(id) : bind);
     }
 
-    private ElectionConfig config(NodeId id, List<Roster.Member> all, Map<NodeId, String> addresses, String listensAt) {
+    private ElectionConfig withLeaseStore() {
+        check(self == 0, "node: the lease store gives each node its number");
+        check(peers.isEmpty(), "peers: the candidates find each other in the lease store");
+        check(data == null, "data: the lease store keeps what must last");
+        check(
+                !store.settings().keepsKey() || security.equals(Security.NONE),
+                "security: the key of the candidates lies in the lease store");
+        check(
+                !(security instanceof Security.Certificates),
+                "security: a certificate needs a fixed node number; use a shared key");
+        check(attachments.isEmpty(), "attach: other kernels need fixed peers");
+        check(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
+        // until the start, when it gets its own
+        NodeId any = NodeId.of(1);
+        String listens = bind == null ? "0.0.0.0:0" : bind;
+        Roster alone = new Roster(List.of(new Roster.Member(any, Roster.Role.VOTER, 0)));
+        return config(any, alone, Map.of(any, listens), listens)
+                .named(priority == null ? 0 : priority, preemption, asksBeforeHandOff);
+    }
+
+    private ElectionConfig config(NodeId id, Roster roster, Map<NodeId, String> addresses, String listensAt) {
         return new ElectionConfig(
                 cluster,
                 id,
-                new Roster(all),
+                roster,
                 addresses,
                 listensAt,
                 safety,
                 algorithm,
                 heartbeat,
                 timeout,
-                lease != null ? lease : register == null ? LEASE : register.defaultLease(),
+                lease != null ? lease : store == null ? LEASE : store.defaultLease(),
                 driftPpm,
                 preemption,
                 asksBeforeHandOff,
@@ -598,6 +523,6 @@ public final class ElectionBuilder {
                 insecure,
                 security,
                 clockTolerance,
-                register);
+                store);
     }
 }

@@ -1,23 +1,15 @@
 package dev.regente.election;
 
-import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseStore;
-import dev.regente.election.lease.runtime.CandidateRegistration;
-import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.loop.Durations;
-import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.ElectionSettings.Times;
 import dev.regente.election.protocol.PreemptionPolicy;
-import dev.regente.election.security.CredentialSource;
-import dev.regente.election.security.SharedKeyFile;
-import dev.regente.election.security.TlsFiles;
 import dev.regente.election.tcp.Address;
-import dev.regente.election.tcp.MeshConfig;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -26,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +63,9 @@ public record ElectionConfig(
         Security security,
         Duration clockTolerance,
         @Nullable LeaseStore leaseStore) {
+    /** See {@link ElectionBuilder#NEVER}. */
+    static final int NEVER = Integer.MIN_VALUE;
+
     static final Duration DEFAULT_CLOCK_TOLERANCE = Duration.ofSeconds(10);
     static final String ALL_MAY_LEAD =
             "every candidate of a lease store may lead; use eligibleWhen for a node that must not";
@@ -222,10 +216,27 @@ public record ElectionConfig(
 
     /** The configuration of one of many elections on this node. */
     ElectionConfig named(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
-        check(leaseStore == null || priority != ElectionBuilder.NEVER, "priority: " + ALL_MAY_LEAD);
+        check(leaseStore == null || priority != NEVER, "priority: " + ALL_MAY_LEAD);
         Roster.Member own = roster.member(self);
-        Roster ranked = roster.with(ElectionBuilder.ranked(self, own.role(), priority));
+        Roster ranked = roster.with(ranked(self, own.role(), priority));
         return with(self, ranked, addresses, newPreemption, newAsksBeforeHandOff);
+    }
+
+    /** Creates a member. A voter of priority {@link #NEVER} becomes a witness. */
+    static Roster.Member ranked(NodeId id, Roster.Role role, int priority) {
+        if (priority != NEVER) {
+            return new Roster.Member(id, role, priority);
+        }
+        return new Roster.Member(id, role == Roster.Role.VOTER ? Roster.Role.WITNESS : role, 0);
+    }
+
+    /** Returns the configured members with their addresses. */
+    List<Member> members() {
+        return roster.members().stream().map(this::withAddress).toList();
+    }
+
+    Member withAddress(Roster.Member member) {
+        return new Member(member.id(), member.role(), member.priority(), addresses.get(member.id()), 0);
     }
 
     /** Returns the lease store if it is a database. */
@@ -267,25 +278,9 @@ public record ElectionConfig(
                 leaseStore);
     }
 
-    private static String numbers(List<NodeId> ids) {
+    static String numbers(List<NodeId> ids) {
         return String.join(
                 ", ", ids.stream().map(id -> Integer.toString(id.number())).toList());
-    }
-
-    /**
-     * Returns what this node tells the others: its role, its priority and the address of its application.
-     *
-     * @param service null for none
-     */
-    String profile(Service service) {
-        Roster.Member own = roster.member(self);
-        return own.role().name() + " " + own.priority() + (service == null ? "" : " " + service.text());
-    }
-
-    /** Reads the {@link #profile} of a peer. */
-    static Roster.Member member(NodeId peer, String profile) {
-        String[] words = profile.split(" ", -1);
-        return new Roster.Member(peer, Roster.Role.valueOf(words[0]), Integer.parseInt(words[1]));
     }
 
     /** Refuses a hold-down of at most {@code least}: it could end before the node notices a failure. */
@@ -334,28 +329,10 @@ public record ElectionConfig(
         return List.copyOf(lines);
     }
 
-    private static void check(boolean holds, String message) {
+    static void check(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);
         }
-    }
-
-    /** Creates the kernel of this node. */
-    Kernel<ElectionMessage> kernel() {
-        return leaseStore == null
-                ? algorithm.kernel(settings())
-                : algorithm.registerKernel(
-                        settings(),
-                        leaseStore.settings().name(),
-                        leaseStore.renewalInterval(lease).toNanos());
-    }
-
-    /** Becomes a candidate of the lease store. */
-    CandidateRegistration join(long identity) throws RegistrationException {
-        String facts = facts().entrySet().stream()
-                .map(fact -> fact.getKey() + " " + fact.getValue())
-                .collect(Collectors.joining(", "));
-        return CandidateRegistration.join(leaseStore, cluster, identity, facts, security instanceof Security.SharedKey);
     }
 
     ElectionSettings settings() {
@@ -377,63 +354,5 @@ public record ElectionConfig(
             boolean keepsNothing) {
         return new ElectionSettings(
                 self, roster, safety.toProtocol(), times, preemption.toProtocol(), asksFirst, keepsNothing);
-    }
-
-    /** The settings that must be equal on all nodes. A peer with other values is refused, with a message that names them. */
-    Map<String, String> facts() {
-        Map<String, String> facts = new TreeMap<>();
-        if (leaseStore != null) {
-            facts.put("register", leaseStore.settings().name());
-        } else {
-            facts.put("voters", numbers(roster.voters()));
-        }
-        facts.put("safety", ElectionEvent.word(safety));
-        facts.put("algorithm", ElectionEvent.word(algorithm));
-        if (safety == Safety.LEASED) {
-            facts.put("lease", Durations.text(lease));
-            facts.put("clock drift", driftPpm + " ppm");
-        }
-        return facts;
-    }
-
-    /**
-     * Returns the configuration of this node's network.
-     *
-     * @param identity the random number of this node's data directory
-     * @param electionsOnly whether the connections carry only messages of elections. These are no secret, so a shared key is
-     *     enough
-     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #facts}
-     * @param service the address of this node's application; null for none
-     */
-    MeshConfig network(long identity, boolean electionsOnly, Map<String, String> moreFacts, Service service) {
-        Map<NodeId, Address> peers = new TreeMap<>();
-        addresses.forEach((id, address) -> peers.put(id, Address.parse(address)));
-        peers.remove(self);
-        Map<String, String> all = facts();
-        all.putAll(moreFacts);
-        return new MeshConfig(
-                cluster,
-                self,
-                Address.parse(bind),
-                peers,
-                identity,
-                new SecureRandom().nextLong(),
-                all,
-                profile(service),
-                List.of(),
-                // the candidates of a lease store have a key too
-                insecure || leaseStore != null || (electionsOnly && security instanceof Security.SharedKey),
-                credentials(),
-                MeshConfig.Times.forRoundTrip(timeout.toNanos()));
-    }
-
-    Optional<CredentialSource> credentials() {
-        if (security instanceof Security.SharedKey it) {
-            return Optional.of(new SharedKeyFile(it.file()));
-        } else if (security instanceof Security.Certificates it) {
-            return Optional.of(new TlsFiles(it.certificate(), it.key(), it.password(), it.authority()));
-        } else {
-            return Optional.empty();
-        }
     }
 }

@@ -21,11 +21,11 @@ import java.util.function.Supplier;
  */
 public final class ElectionControl {
     private final Node node;
-    private final LocalElection participant;
+    private final LocalElection local;
 
-    ElectionControl(Node node, LocalElection participant) {
+    ElectionControl(Node node, LocalElection local) {
         this.node = node;
-        this.participant = participant;
+        this.local = local;
     }
 
     /**
@@ -48,12 +48,12 @@ public final class ElectionControl {
      * @throws ElectionStartException as at the start
      */
     public boolean checkData() throws ElectionStartException {
-        ElectionConfig config = participant.config();
+        ElectionConfig config = local.config();
         if (config.data().isEmpty()) {
             return false;
         }
         try (DataDirectory data = DataDirectory.open(config.data().get(), config.cluster(), config.self())) {
-            return data.wasWritten(LocalElection.TERM_STORE);
+            return data.wasWritten(ElectionDriver.TERM_STORE);
         } catch (StorageException e) {
             throw new ElectionStartException(e);
         }
@@ -67,7 +67,7 @@ public final class ElectionControl {
      */
     public void checkNetwork() throws ElectionStartException {
         try {
-            Mesh.check(participant.config().network(1, true, Map.of(), null));
+            Mesh.check(new NetworkSettings(local.config()).mesh(1, true, Map.of(), null));
         } catch (MeshException e) {
             throw new ElectionStartException(e);
         }
@@ -86,8 +86,8 @@ public final class ElectionControl {
     /** Returns the members that this node knows, each with its address. Another node may know newer ones. */
     public Map<Roster.Member, String> members() {
         Map<Roster.Member, String> members = new LinkedHashMap<>();
-        ElectionDriver run = participant.last;
-        (run == null ? ElectionMembers.configured(participant.config()) : run.members.members())
+        ElectionDriver driver = local.last;
+        (driver == null ? local.config().members() : driver.members())
                 .forEach(each ->
                         members.put(new Roster.Member(each.id(), each.role(), each.priority()), each.address()));
         return members;
@@ -97,7 +97,7 @@ public final class ElectionControl {
     public boolean request(ElectionRequest request) {
         // checked here, because an exception on the loop would stop the node
         Objects.requireNonNull(request, "request");
-        return !participant.state.hasLeft() && participant.run().request(request);
+        return !local.state.hasLeft() && local.driver().request(request);
     }
 
     /** @deprecated use {@link Attachment#request(Ask)} */

@@ -2,19 +2,18 @@ package dev.regente.election;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.eligibility.Objections;
 import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
-import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
-import dev.regente.election.members.MemberService;
+import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
@@ -26,7 +25,6 @@ import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NamedElectionHost;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.Store;
-import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.wire.ElectionCodec;
 import java.time.Duration;
 import java.util.List;
@@ -35,53 +33,72 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
+import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One election in one {@link Generation}: passes requests to its kernel, and the kernel's notices to the application. */
-final class ElectionDriver implements KernelSetup.Listener {
-    private static final Log LOG = Log.of(Election.class);
+/**
+ * Drives the kernel of one election on one event loop: passes requests to the kernel, and the kernel's notices to the application. {@link
+ * MajorityDriver} adds what only a majority of voters has.
+ */
+class ElectionDriver implements KernelSetup.Listener {
+    /** The store in which the only election of a node keeps its votes. */
+    static final String TERM_STORE = Attachment.ELECTION + "-" + TermRecord.STORE;
+
+    static final Log LOG = Log.of("dev.regente.election.Election");
     /** How long the result of a leadership transfer waits for {@code onRevoked}. */
     private static final long REVOKED_MILLIS = 3_000;
 
+    /**
+     * What a driver works for and with.
+     *
+     * @param name of the kernel and its channel
+     * @param term keeps the votes of this node
+     */
+    record Parts(
+            String name, ElectionConfig config, ElectionState state, List<Attachment<?>> attachments, Store term) {}
+
     final ElectionConfig config;
     final ElectionState state;
+    final List<Attachment<?>> attachments;
     final KernelSetup<ElectionMessage> setup;
-    final ElectionMembers members;
     /** The service of each peer, as of its last connection. */
     final Map<NodeId, Service> services = new ConcurrentHashMap<>();
 
-    private final Generation generation;
-    private final LocalElection participant;
     private final Callbacks callbacks;
-    private final Kernel<ElectionMessage> kernel;
-    /** The kernel, if a majority confirms leaders. */
-    private final @Nullable ElectionKernel voter;
+    private final LongFunction<Explanation> kernelState;
 
     // set once, before other threads see this object
+    private NodeLoop loop;
     private KernelHost<ElectionMessage> host;
     private Objections objections;
-    /** Answers operators; null if the members cannot change. */
-    private @Nullable MemberService memberService;
+    private Runnable onLeaderChanged;
 
-    ElectionDriver(Generation generation, LocalElection participant, Store term) {
-        this.generation = generation;
-        this.participant = participant;
-        this.callbacks = participant.callbacks;
-        this.state = participant.state;
-        ElectionConfig before = participant.config();
-        this.config = before.leaseStore() != null ? before.numbered(generation.config.self()) : before;
-        this.kernel = config.kernel();
-        this.voter = kernel instanceof ElectionKernel confirmed ? confirmed : null;
-        this.members = new ElectionMembers(this, participant.attachments);
-        String name = participant.name.isEmpty() ? LocalElection.SINGLE : participant.name;
-        ElectionMeter meter = callbacks.metrics == Callbacks.AllMetrics.NONE
+    /**
+     * Creates the driver of a kernel that has not started.
+     *
+     * @param kernelState explains the state of the kernel at a time
+     * @param voter the kernel again if a majority confirms leaders; else null
+     */
+    ElectionDriver(
+            Parts parts,
+            Kernel<ElectionMessage> kernel,
+            LongFunction<Explanation> kernelState,
+            @Nullable ElectionKernel voter) {
+        this.config = parts.config();
+        this.state = parts.state();
+        this.attachments = parts.attachments();
+        this.callbacks = state.callbacks;
+        this.kernelState = kernelState;
+        ElectionMeter meter = callbacks.metrics == AllMetrics.NONE
                 ? null
                 : new ElectionMeter(callbacks.metrics, config.heartbeat().toNanos());
+        Map<String, Store> stores = Map.of(TermRecord.STORE, parts.term());
         this.setup = new KernelSetup<>(
-                name, traced(name), new ElectionCodec(), Map.of(TermRecord.STORE, term), this, meter, voter);
+                parts.name(), traced(parts.name(), kernel), new ElectionCodec(), stores, this, meter, voter);
     }
 
-    private Kernel<ElectionMessage> traced(String name) {
+    private Kernel<ElectionMessage> traced(String name, Kernel<ElectionMessage> kernel) {
         if (callbacks.trace == null) {
             return kernel;
         }
@@ -96,44 +113,46 @@ final class ElectionDriver implements KernelSetup.Listener {
     }
 
     NodeLoop loop() {
-        return generation.loop;
+        return loop;
     }
 
     // --- start and end
 
-    /** Connects this run with the host of its kernel, and makes it the one that the application sees. */
-    void bind(KernelHost<ElectionMessage> kernelHost) {
-        host = kernelHost;
-        boolean isSingle = participant.name.isEmpty();
-        // an observer needs its checks, because it may get a vote later
-        boolean isWitness = config.roster().member(config.self()).role() == Roster.Role.WITNESS;
-        String logName = config.self() + (isSingle ? "" : " in '" + participant.name + "'");
-        objections = new Objections(
-                isWitness ? List.of() : generation.checks(logName, callbacks.check), state::leads, this::ask);
-        if (participant.last != null) {
-            objections.continueAfter(participant.last.objections);
+    /**
+     * Connects this driver with the host of its kernel.
+     *
+     * @param previous the driver of this election before a restart, whose eligibility is taken over; null if there was none
+     */
+    void bind(
+            NodeLoop loop,
+            KernelHost<ElectionMessage> host,
+            List<EligibilityWatch> checks,
+            Runnable onLeaderChanged,
+            @Nullable ElectionDriver previous) {
+        this.loop = loop;
+        this.host = host;
+        this.onLeaderChanged = onLeaderChanged;
+        objections = new Objections(checks, state::leads, this::ask);
+        if (previous != null) {
+            objections.continueAfter(previous.objections);
         }
-        if (voter != null && isSingle) {
-            memberService = new MemberService(config.self(), voter, loop(), callbacks.memberRights, members);
-            config.data().ifPresent(any -> loop().callAllPeers());
-        }
-        participant.attachments.forEach(attachment -> attachment.runOn(loop()));
-        participant.last = this;
-        state.join(config.self(), generation.node.callbacks);
+        attachments.forEach(attachment -> attachment.runOn(loop));
     }
 
-    /** Begins a single election. On the loop, before its kernel starts. */
+    /** Lets operators change the members while the node runs, if this kind of election has members. Call it before the start. */
+    void acceptMemberChanges() {}
+
+    /** Begins the only election of a node. On the loop, before its kernel starts. */
     void started() {
         state.started(NanoClock.nanos());
         // after the kernel's start, and before its record is written, so before any candidacy
-        loop().run(objections::start);
+        loop.run(objections::start);
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
 
-    void openNamed() {
-        NamedElectionHost named = loop().createElection(setup, config.profile(callbacks.service));
-        bind(named);
-        loop().open(named, objections::start);
+    /** Begins to call the eligibility checks. On the loop. */
+    void startChecks() {
+        objections.start();
     }
 
     /** Releases the leadership, and ends the kernel and the checks. On the loop. */
@@ -142,19 +161,19 @@ final class ElectionDriver implements KernelSetup.Listener {
         objections.stop();
     }
 
-    /** Ends a named election, while its node goes on. May be called again. */
-    Future<?> close() {
-        return loop().submit(() -> {
+    /** Ends a named election while its node goes on, and then runs a task on the loop. May be called again. */
+    Future<?> close(Supplier<?> afterwards) {
+        return loop.submit(() -> {
             end();
-            loop().close((NamedElectionHost) host);
-            return generation.runs.remove(this);
+            loop.close((NamedElectionHost) host);
+            return afterwards.get();
         });
     }
 
     // --- requests
 
     /** Passes a request to the kernel. On the loop. */
-    void ask(Ask ask) {
+    public void ask(Ask ask) {
         host.requestNow(ask);
     }
 
@@ -163,15 +182,19 @@ final class ElectionDriver implements KernelSetup.Listener {
         return host.request(() -> translate(request));
     }
 
-    /** On the loop. */
-    Ask translate(ElectionRequest request) {
+    /** Passes the request of an attached kernel. On the loop. */
+    void requestNow(ElectionRequest request) {
+        ask(translate(request));
+    }
+
+    private Ask translate(ElectionRequest request) {
         Ask ask = request.toAsk();
         return ask instanceof ElectionAsk.Eligible eligible ? objections.requested(eligible) : ask;
     }
 
     /** Gives up a leadership whose {@code onElected} has failed. */
     void giveUp(Lead lead, Duration pause) {
-        loop().run(() -> {
+        loop.run(() -> {
             // a later lead has its own onElected call, and must not end here
             if (state.leads(lead)) {
                 LOG.warn(
@@ -186,11 +209,11 @@ final class ElectionDriver implements KernelSetup.Listener {
 
     /** See {@link Election#handOff}. */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
-        CallbackThread thread = generation.node.callbacks;
+        CallbackThread thread = state.callbackThread();
         // a callback that waits for the result keeps onRevoked from running
         boolean followsRevoked = !thread.isCurrent();
         CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
-        CompletableFuture<Optional<HandOffResult>> decision = loop().submit(() -> {
+        CompletableFuture<Optional<HandOffResult>> decision = loop.submit(() -> {
             HandOffResult result = state.handOff(target, () -> ask(new ElectionAsk.HandOff(target)));
             if (result.done() && followsRevoked) {
                 thread.add("the result of a leadership transfer", () -> answer.complete(result));
@@ -223,42 +246,25 @@ final class ElectionDriver implements KernelSetup.Listener {
         ElectionEvent event = state.published(notice, nanos);
         if (notice instanceof ElectionNotice.Elected) {
             objections.elected();
-        } else if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
-            memberService.changeEnded(it.refused());
-        } else if (notice instanceof ElectionNotice.MembersChanged it) {
-            members.changed(it);
-        } else if (notice instanceof ElectionNotice.LeaderChanged && generation.node.warmsUp) {
-            WarmUp.beginOnce(config, generation.node);
+        } else if (notice instanceof ElectionNotice.LeaderChanged) {
+            onLeaderChanged.run();
         }
         if (event != null) {
-            participant.attachments.forEach(attachment -> attachment.pass(event));
+            attachments.forEach(attachment -> attachment.pass(event));
         }
     }
 
     @Override
     public void explained(Explanation explanation, long nanos) {
-        if (explanation.key().equals("stale-disk") && voter != null) {
-            LOG.error("{} neither leads nor votes any more: {}", config.self(), voter.whyMute());
-        } else if (explanation.key().equals("other-history")) {
-            List<Explanation.Detail> details = explanation.details();
-            LOG.warn(
-                    "{} ignores {}: {}",
-                    config.self(),
-                    details.get(0).value(),
-                    details.get(1).value());
-        }
         state.explained(explanation, nanos);
     }
 
     @Override
     public void connected(NodeId peer, String profile) {
-        if (memberService != null && members.haveChanged() && loop().comparesHistory(peer)) {
-            ask(new ElectionAsk.TellMembers(peer));
-        }
         try {
             services.remove(peer);
             Service.parse(profile).ifPresent(service -> services.put(peer, service));
-            ask(new ElectionAsk.Learn(ElectionConfig.member(peer, profile)));
+            ask(new ElectionAsk.Learn(NetworkSettings.member(peer, profile)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             LOG.warn("{}: {} says of itself what this version does not understand", config.self(), peer);
         }
@@ -266,18 +272,7 @@ final class ElectionDriver implements KernelSetup.Listener {
 
     @Override
     public String describe() {
-        return explainKernel().toString();
-    }
-
-    @Override
-    public Optional<String> slowness() {
-        boolean votes = voter != null && members.roster().votes(config.self());
-        return votes ? loop().slowness(config.settings(), members.roster()) : Optional.empty();
-    }
-
-    @Override
-    public String asked(String question, AdminRequest.Asker asker) {
-        return memberService == null ? "" : memberService.answer(question, asker);
+        return kernelState.apply(NanoClock.nanos()).toString();
     }
 
     @Override
@@ -285,34 +280,33 @@ final class ElectionDriver implements KernelSetup.Listener {
         ask(new ElectionAsk.ClockGap(nanos));
     }
 
+    /** Returns the members with their addresses. Thread-safe. */
+    public List<Member> members() {
+        return config.members();
+    }
+
     // --- queries, on the loop
 
-    Optional<String> whyMute() {
-        return Optional.ofNullable(voter == null ? null : voter.whyMute());
+    /** Says why this voter is non-voting; empty if it votes, or if this kind of election has no voters. */
+    Optional<String> whyNonVoting() {
+        return Optional.empty();
     }
 
     /** Whether this node has left the election because its record cannot be written. */
     boolean isHalted() {
-        return voter != null && voter.hasStorageFailed();
+        return false;
+    }
+
+    /** Adds to the state of the kernel what this node knows of those who confirm leaders. */
+    Explanation explainConfirmation(Explanation kernel, Map<NodeId, String> links) {
+        return loop.explainStore(kernel, setup.name(), links);
     }
 
     Explanation explain() {
-        Explanation answer = explainKernel();
         Map<NodeId, String> links = host.links();
-        if (config.leaseStore() != null) {
-            answer = loop().explainRegister(answer, setup.name(), links);
-        } else if (answer.key().equals("no-leader")) {
-            Roster roster = members.roster();
-            long reachable = roster.voters().stream()
-                    .filter(id -> id.equals(config.self()) || "connected".equals(links.get(id)))
-                    .count();
-            answer = state.withLastExplanation(answer, NanoClock.nanos())
-                    .with("voters", roster.voters().size())
-                    .with("needed", roster.quorum())
-                    .with("reachable", reachable);
-        }
+        Explanation answer = explainConfirmation(kernelState.apply(NanoClock.nanos()), links);
         answer = with(
-                answer, "clocks", loop().compareClocks(config.clockTolerance()).problem());
+                answer, "clocks", loop.compareClocks(config.clockTolerance()).problem());
         answer = with(answer, "tooSlow", slowness());
         answer = with(answer, "onElectedFailed", Optional.ofNullable(callbacks.electedFailure()));
         for (Map.Entry<NodeId, String> link : links.entrySet()) {
@@ -323,18 +317,5 @@ final class ElectionDriver implements KernelSetup.Listener {
 
     private static Explanation with(Explanation explanation, String name, Optional<String> value) {
         return value.map(text -> explanation.with(name, text)).orElse(explanation);
-    }
-
-    private Explanation explainKernel() {
-        if (voter != null) {
-            return voter.explainState(NanoClock.nanos());
-        } else if (kernel instanceof LeaseKernel candidate) {
-            return candidate.explainState(NanoClock.nanos());
-        }
-        return Explanation.of("classic")
-                .with(
-                        "leader",
-                        state.leadership().leader().map(NodeId::toString).orElse("none"))
-                .with("promise", "none");
     }
 }

@@ -55,6 +55,6 @@ public interface ElectionMetrics {
 
     /** Combines several metrics, called in this order; an exception of one does not affect the others. */
     static ElectionMetrics all(ElectionMetrics... several) {
-        return several.length == 1 ? several[0] : new Callbacks.AllMetrics(List.of(several));
+        return several.length == 1 ? several[0] : new AllMetrics(List.of(several));
     }
 }

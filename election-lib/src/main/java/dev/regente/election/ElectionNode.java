@@ -36,9 +36,9 @@ public final class ElectionNode implements AutoCloseable {
     /** The most elections that are open on one node at one time. */
     public static final int MOST_ELECTIONS = BundleWriter.MAX_ELECTIONS;
 
-    final Node node;
+    final NamedElectionsNode<Election> node;
 
-    ElectionNode(Node node) {
+    ElectionNode(NamedElectionsNode<Election> node) {
         this.node = node;
     }
 
@@ -62,7 +62,7 @@ public final class ElectionNode implements AutoCloseable {
     public NamedElectionBuilder election(String name) {
         if (name.isEmpty() || name.length() > 64 || name.chars().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException(
-                    "the name of an election has 1 to 64 characters, none of them a control" + " character");
+                    "the name of an election has 1 to 64 characters, none of them a control character");
         }
         return new NamedElectionBuilder(node, name);
     }
@@ -78,18 +78,18 @@ public final class ElectionNode implements AutoCloseable {
      * not-started}.
      */
     public Explanation explain() {
-        List<LocalElection> all = node.participants();
+        List<LocalElection> all = node.elections();
         return node.explain(() -> explain(all), all);
     }
 
     private static Explanation explain(List<LocalElection> all) {
         List<String> halted = all.stream()
-                .filter(each -> each.run().isHalted())
+                .filter(each -> each.driver().isHalted())
                 .map(each -> each.name)
                 .toList();
         return halted.isEmpty()
                 ? Explanation.of("runs").with("elections", all.size())
-                : Explanation.of("halted").with("storage", "failed").with("elections", halted);
+                : Explanation.of(Explanation.HALTED).with("storage", "failed").with("elections", halted);
     }
 
     /**
@@ -111,7 +111,7 @@ public final class ElectionNode implements AutoCloseable {
 
     /** Returns all elections that are open here, in the order of their names. */
     public List<Election> elections() {
-        return node.elections();
+        return node.handles();
     }
 
     /** Returns the configuration of this node. */

@@ -23,7 +23,8 @@ final class ElectionState {
     private static final long NO_TOKEN = -1;
     private static final Leadership NOBODY = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
-    private final Callbacks callbacks;
+    final Callbacks callbacks;
+
     private final BiConsumer<Lead, Duration> giveUp;
     /** Notified when {@link #ownLead}, {@link #leadership} or {@link #leftReason} changes, for {@link #awaitLeader}. */
     private final Object changed = new Object();
@@ -128,6 +129,10 @@ final class ElectionState {
             }
             changed.notifyAll();
         }
+    }
+
+    CallbackThread callbackThread() {
+        return thread;
     }
 
     boolean hasLeft() {

@@ -2,10 +2,16 @@ package dev.regente.election;
 
 import dev.regente.election.eligibility.CheckThreads;
 import dev.regente.election.eligibility.EligibilityWatch;
+import dev.regente.election.kernel.Roster;
 import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.runtime.CandidateRegistration;
 import dev.regente.election.lease.runtime.RegistrationException;
+import dev.regente.election.lease.runtime.StoreLink;
+import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.runtime.CallbackThread;
+import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.storage.NodeStorage;
@@ -14,165 +20,144 @@ import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One life of a {@link Node}: its storage, its place in the lease store, its event loop and its kernels. It begins from the durable
- * records, as a new process would, and its fields do not change after {@link #open}.
+ * records, as a new process would, and its fields do not change after {@link #listen}.
  */
 final class Generation implements NodeLoop.Owner {
-    /** The channel and the record file of named elections. */
-    private static final String NAMED = "elections";
+    /** What a generation needs of its node. Called on the event loop. */
+    interface Owner {
+        /** Whether another generation follows if this one fails. */
+        boolean canRestart();
 
-    final Node node;
+        /** An election has heard of another leader. */
+        void leaderChanged();
+
+        /** This generation has ended. May block. */
+        void ended(Generation ended, boolean hasFailed);
+    }
+
     /** The elections whose kernels run. Elements are removed on the loop only. */
-    final List<ElectionDriver> runs = new CopyOnWriteArrayList<>();
+    final List<ElectionDriver> drivers = new CopyOnWriteArrayList<>();
 
     ElectionConfig config;
     NodeLoop loop;
     NodeStorage storage;
 
-    private @Nullable CandidateRegistration registration;
-    private CheckThreads checkThreads;
-    private @Nullable EligibilityWatch sharedCheck;
+    private final Owner node;
+    private final CallbackThread callbacks;
+    /** The checks that hold for all elections of the node. */
+    private final List<EligibilityWatch> sharedChecks = new ArrayList<>();
 
-    Generation(Node node, ElectionConfig config) {
+    private StoreLink store = StoreLink.NONE;
+    private CheckThreads checkThreads;
+    /** The port of the generation that has failed; 0 for the configured one. */
+    private int port;
+
+    Generation(Owner node, ElectionConfig config, CallbackThread callbacks) {
         this.node = node;
         this.config = config;
+        this.callbacks = callbacks;
     }
 
     /**
-     * Does all of a start that may block or fail, and starts no thread. {@link #start} or {@link #abandon} must follow.
+     * Opens the data directory, or becomes a candidate of the lease store. Blocks.
      *
      * @param keepsPort whether to listen where the previous generation did: the system may have chosen the port, and peers know it
      */
-    void open(@Nullable Generation previous, boolean keepsPort) throws ElectionStartException {
-        try {
-            if (config.leaseStore() != null) {
-                // for a lease store, each generation is a new candidate
-                storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
-                registration = config.join(storage.identity());
-                config = config.numbered(registration.id());
-            } else if (previous != null && config.data().isEmpty()) {
-                storage = previous.storage; // its votes are in memory
-            } else {
-                storage = NodeStorage.open(config.data(), config.cluster(), config.self());
-            }
-            checkThreads = new CheckThreads("regente-" + config.self() + "-eligibility");
-            createLoop(keepsPort ? previous.loop.port() : 0);
-            if (!config.cluster().equals(MeshConfig.WARM_UP)) {
-                long driftPpm = config.safety() == Safety.LEASED ? config.driftPpm() : 0;
-                loop.logLeaders(config.roster(), driftPpm, config.clockTolerance());
-            }
-            loop.listen();
-        } catch (StorageException | MeshException | RegistrationException e) {
-            throw new ElectionStartException(e);
-        }
-    }
-
-    /** The two kinds of nodes differ in their files and on the wire. */
-    private void createLoop(int port) throws StorageException, MeshException {
-        LocalElection single = node.single;
-        List<KernelSetup<?>> kernels = new ArrayList<>();
-        NodeLoop.Sharing sharing = null;
-        MeshConfig network;
-        if (single == null) {
-            storage.openTable(NAMED);
-            sharing = new NodeLoop.Sharing(NAMED, config.heartbeat().toNanos());
-            network = config.network(storage.identity(), true, Map.of(NAMED, "many"), null);
+    void open(@Nullable Generation previous, boolean keepsPort) throws StorageException, RegistrationException {
+        port = keepsPort ? previous.loop.port() : 0;
+        if (config.leaseStore() != null) {
+            // for a lease store, each generation is a new candidate with a new number
+            storage = NodeStorage.inMemory(LeaseRecord.newIdentity(config.lease()));
+            CandidateRegistration candidate = join(config, storage.identity());
+            store = new StoreThread("regente-" + candidate.id() + "-database", candidate);
+            config = config.numbered(candidate.id());
+        } else if (previous != null && config.data().isEmpty()) {
+            storage = previous.storage; // its votes are in memory
         } else {
-            ElectionDriver run = new ElectionDriver(this, single, storage.records(LocalElection.TERM_STORE));
-            runs.add(run);
-            for (Attachment<?> attachment : single.attachments) {
-                kernels.add(attachment.open(storage, run));
-            }
-            // last, so that the attached kernels are ready for the first event of the election
-            kernels.add(run.setup);
-            network = config.network(
-                    storage.identity(), single.attachments.isEmpty(), Map.of(), single.callbacks.service);
+            storage = NodeStorage.open(config.data(), config.cluster(), config.self());
         }
-        loop = new NodeLoop(port == 0 ? network : network.withPort(port), kernels, sharing, this, node.callbacks);
-        if (node.sharedCheck != null) {
-            sharedCheck = watch(config.self().toString(), node.sharedCheck);
-        }
+        checkThreads = new CheckThreads("regente-" + config.self() + "-eligibility");
     }
 
-    /** Starts the threads and the elections. Does not block. */
-    void start(List<LocalElection> participants) {
-        if (node.single == null) {
-            participants.forEach(this::open);
-            loop.start(() -> {});
-        } else {
-            ElectionDriver run = runs.get(0);
-            run.bind(loop.host(run.setup));
-            loop.start(run::started);
-        }
+    /** Becomes a candidate of the lease store of this configuration. Blocks. */
+    static CandidateRegistration join(ElectionConfig config, long identity) throws RegistrationException {
+        String facts = new NetworkSettings(config)
+                .facts().entrySet().stream()
+                        .map(fact -> fact.getKey() + " " + fact.getValue())
+                        .collect(Collectors.joining(", "));
+        boolean hasOwnKey = config.security() instanceof Security.SharedKey;
+        return CandidateRegistration.join(config.leaseStore(), config.cluster(), identity, facts, hasOwnKey);
     }
 
-    /** Opens a named election. */
-    void open(LocalElection participant) {
-        try {
-            ElectionDriver run = new ElectionDriver(this, participant, storage.row(participant.name));
-            runs.add(run);
-            run.openNamed();
-        } catch (StorageException e) {
-            throw new IllegalStateException(e.getMessage(), e);
+    /** Creates the event loop and opens the port, but starts no thread. Blocks. The start of the loop or {@link #abandon} must follow. */
+    void listen(MeshConfig network, List<KernelSetup<?>> kernels, NodeLoop.@Nullable Sharing sharing)
+            throws MeshException {
+        loop = new NodeLoop(port == 0 ? network : network.withPort(port), kernels, sharing, store, this, callbacks);
+        if (!config.cluster().equals(MeshConfig.WARM_UP)) {
+            long driftPpm = config.safety() == Safety.LEASED ? config.driftPpm() : 0;
+            loop.logLeaders(config.roster(), driftPpm, config.clockTolerance());
         }
+        loop.listen();
     }
 
-    /** Returns the eligibility checks of an election: that of the node, and its own. */
-    List<EligibilityWatch> checks(String logName, EligibilityWatch.@Nullable Check own) {
+    /** Adds an eligibility check that holds for all elections. */
+    void shareCheck(EligibilityWatch.Check check) {
+        sharedChecks.add(watch(config.self().toString(), check));
+    }
+
+    /** Runs an election with this driver from now on, and makes it the one that the application sees. */
+    void bind(LocalElection election, ElectionDriver driver, KernelHost<ElectionMessage> host, String logName) {
         List<EligibilityWatch> checks = new ArrayList<>();
-        if (sharedCheck != null) {
-            checks.add(sharedCheck);
+        // an observer needs its checks, because it may get a vote later
+        if (driver.config.roster().member(config.self()).role() != Roster.Role.WITNESS) {
+            checks.addAll(sharedChecks);
+            if (election.state.callbacks.check != null) {
+                checks.add(watch(logName, election.state.callbacks.check));
+            }
         }
-        if (own != null) {
-            checks.add(watch(logName, own));
-        }
-        return checks;
+        driver.bind(loop, host, checks, node::leaderChanged, election.last);
+        election.last = driver;
+        election.state.join(config.self(), callbacks);
     }
 
     private EligibilityWatch watch(String logName, EligibilityWatch.Check check) {
         return new EligibilityWatch(logName, check, loop.timers(), checkThreads.forCheck(), loop::run);
     }
 
-    /** Releases what {@link #open} has acquired, if the generation does not start. */
+    /** Releases what {@link #open} and {@link #listen} have acquired, if the generation does not start. */
     void abandon() {
         if (loop != null) {
             loop.abandon();
         }
         closeStores();
-        if (registration != null) {
-            registration.leave();
-        }
+        store.leave();
     }
 
-    /** Begins a graceful stop, which releases all leaderships. {@link Node#ended} follows. */
+    /** Begins a graceful stop, which releases all leaderships. {@link Owner#ended} follows. */
     void stop() {
-        boolean leads = runs.stream().anyMatch(run -> run.state.validLead() != null);
-        loop.stop(() -> runs.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
+        boolean leads = drivers.stream().anyMatch(driver -> driver.state.validLead() != null);
+        loop.stop(() -> drivers.forEach(ElectionDriver::end), leads ? NodeLoop.LINGER_NANOS : 0);
     }
 
     // --- calls of the loop
 
     @Override
-    public @Nullable CandidateRegistration registration() {
-        return registration;
-    }
-
-    @Override
     public void suspend() {
         // an iterator would need memory
-        for (int i = 0; i < runs.size(); i++) {
-            runs.get(i).state.suspend();
+        for (int i = 0; i < drivers.size(); i++) {
+            drivers.get(i).state.suspend();
         }
     }
 
     @Override
     public void stopped(String reason, boolean hasFailed) {
-        runs.forEach(run -> run.state.broken(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
+        drivers.forEach(driver -> driver.state.broken(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
     }
 
     @Override
@@ -185,7 +170,7 @@ final class Generation implements NodeLoop.Owner {
     @Override
     public void ended(boolean hasFailed) {
         // from here on the elections belong to the next generation, whatever fails on this thread
-        runs.clear();
+        drivers.clear();
         checkThreads.shutDown();
         node.ended(this, hasFailed);
     }

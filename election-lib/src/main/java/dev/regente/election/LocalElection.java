@@ -1,7 +1,11 @@
 package dev.regente.election;
 
-import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.lease.kernel.LeaseKernel;
+import dev.regente.election.storage.Store;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,18 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** This node's part in one election, as far as it outlives a {@link Generation}. Thread-safe. */
 final class LocalElection {
-    /** The name of the kernel of a single election. */
-    static final String SINGLE = "election";
-
-    static final String TERM_STORE = SINGLE + "-" + TermRecord.STORE;
-
-    /** Empty for a single election. */
+    /** Empty for the only election of a node. */
     final String name;
 
-    final Callbacks callbacks;
     final List<Attachment<?>> attachments;
     final ElectionState state;
-    /** The run in the generation that was started last. */
+    /** The driver in the generation that was started last. */
     volatile @Nullable ElectionDriver last;
 
     private final ElectionConfig configured;
@@ -29,31 +27,56 @@ final class LocalElection {
         callbacks.checkLevel(config.safety());
         this.name = name;
         this.configured = config;
-        this.callbacks = callbacks;
         this.attachments = attachments;
-        this.state = new ElectionState(callbacks, (lead, pause) -> run().giveUp(lead, pause));
+        this.state = new ElectionState(callbacks, (lead, pause) -> driver().giveUp(lead, pause));
     }
 
     ElectionConfig config() {
-        ElectionDriver run = last;
-        return run == null ? configured : run.config;
+        ElectionDriver driver = last;
+        return driver == null ? configured : driver.config;
     }
 
-    /** Returns the run in the generation that was started last, which may have ended. */
-    ElectionDriver run() {
-        ElectionDriver run = last;
-        if (run == null) {
+    /**
+     * Creates the kernel for the next generation, and its driver. This is where the kind of election is chosen.
+     *
+     * @param self the number of this node, which a lease store gives anew to each generation
+     */
+    ElectionDriver createDriver(String kernelName, NodeId self, Store term) {
+        LeaseStore store = configured.leaseStore();
+        ElectionConfig config = store == null ? configured : configured.numbered(self);
+        ElectionDriver.Parts parts = new ElectionDriver.Parts(kernelName, config, state, attachments, term);
+        Algorithm algorithm = config.algorithm();
+        if (store != null) {
+            long renewalNanos = store.renewalInterval(config.lease()).toNanos();
+            LeaseKernel kernel =
+                    new LeaseKernel(config.settings(), store.settings().name(), renewalNanos, algorithm.nominator());
+            return new ElectionDriver(parts, kernel, kernel::explainState, null);
+        } else if (config.safety() == Safety.CLASSIC) {
+            return new ElectionDriver(parts, algorithm.classicKernel(config.settings()), now -> explainClassic(), null);
+        }
+        return new MajorityDriver(parts, new ElectionKernel(config.settings(), algorithm.nominator()));
+    }
+
+    private Explanation explainClassic() {
+        String leader = state.leadership().leader().map(NodeId::toString).orElse("none");
+        return Explanation.of("classic", "leader", leader, "promise", "none");
+    }
+
+    /** Returns the driver in the generation that was started last, which may have ended. */
+    ElectionDriver driver() {
+        ElectionDriver driver = last;
+        if (driver == null) {
             throw new IllegalStateException("the election was not started");
         }
-        return run;
+        return driver;
     }
 
     /** Returns the advertised services of this node and of the peers that have connected. */
     Map<NodeId, Service> services() {
-        ElectionDriver run = last;
-        Map<NodeId, Service> services = new TreeMap<>(run == null ? Map.of() : run.services);
-        if (callbacks.service != null) {
-            services.put(config().self(), callbacks.service);
+        ElectionDriver driver = last;
+        Map<NodeId, Service> services = new TreeMap<>(driver == null ? Map.of() : driver.services);
+        if (state.callbacks.service != null) {
+            services.put(config().self(), state.callbacks.service);
         }
         return services;
     }

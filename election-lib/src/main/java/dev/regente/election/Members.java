@@ -59,7 +59,8 @@ public final class Members {
 
     /** @param node whose credentials are shown */
     Members(ElectionConfig config, NodeId node) {
-        Optional<CredentialSource> credentials = config.credentials().map(source -> new Own(source, node));
+        Optional<CredentialSource> credentials =
+                new NetworkSettings(config).credentials().map(source -> new Own(source, node));
         client = new MemberClient(
                 config.addresses(),
                 (asked, address, question) -> AdminRequest.ask(network(config, credentials, asked, address), question));
@@ -111,7 +112,7 @@ public final class Members {
      * never changed: then they are those of the node's settings.
      */
     public static Optional<Stored> stored(Path data) throws IOException {
-        Path file = data.resolve(LocalElection.TERM_STORE + ".record");
+        Path file = data.resolve(ElectionDriver.TERM_STORE + ".record");
         List<Value> records = Files.exists(file) ? RecordStore.peek(file) : List.of();
         return records.stream()
                 .map(TermRecord::fromValue)

@@ -10,14 +10,14 @@ import java.util.function.Consumer;
 
 /** Builds this node's part in one election of an {@link ElectionNode}. Everything has a default. Not thread-safe. */
 public final class NamedElectionBuilder {
-    private final Node node;
+    private final NamedElectionsNode<Election> node;
     private final String name;
     private final Callbacks callbacks = new Callbacks();
     private int priority;
     private Preemption preemption;
     private boolean asksBeforeHandOff;
 
-    NamedElectionBuilder(Node node, String name) {
+    NamedElectionBuilder(NamedElectionsNode<Election> node, String name) {
         this.node = node;
         this.name = name;
         ElectionConfig config = node.config();
@@ -135,6 +135,7 @@ public final class NamedElectionBuilder {
      */
     public Election open() {
         ElectionConfig config = node.config().named(priority, preemption, asksBeforeHandOff);
-        return node.open(new LocalElection(name, config, callbacks.copy(), List.of()));
+        LocalElection local = new LocalElection(name, config, callbacks.copy(), List.of());
+        return node.open(local, new Election(node, local));
     }
 }

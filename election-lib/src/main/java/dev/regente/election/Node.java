@@ -1,27 +1,30 @@
 package dev.regente.election;
 
-import dev.regente.election.eligibility.EligibilityWatch;
 import dev.regente.election.kernel.Explanation;
+import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.loop.Durations;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LogQueue;
 import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.Waits;
 import dev.regente.election.runtime.CallbackThread;
+import dev.regente.election.storage.StorageException;
+import dev.regente.election.tcp.MeshException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The lifecycle of a node and its elections, behind {@link Election} and {@link ElectionNode}. Each start, and each recovery from a
- * failure such as an {@link OutOfMemoryError}, creates a new {@link Generation}; at most one runs at a time.
+ * failure such as an {@link OutOfMemoryError}, creates a new {@link Generation}; at most one runs at a time. A subclass
+ * knows the elections: {@link SingleElectionNode} has one, and {@link NamedElectionsNode} has many.
  *
  * <pre>{@code
  * NEW, STOPPED --start--> STARTING --> RUNNING <--> RECOVERING
@@ -32,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe. The monitor guards the transitions, and is never held during I/O or a call of the application. Queries take it
  * too, because the threads of a generation call the application before its transition is complete.
  */
-final class Node {
+abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);
     private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -54,16 +57,11 @@ final class Node {
     }
 
     /** Outlives the generations, so that callbacks stay in order across a restart. */
-    final CallbackThread callbacks = new CallbackThread();
-    /** The only election, which has a channel and a record file of its own; null on a node with named elections. */
-    final @Nullable LocalElection single;
-    /** The eligibility check for all named elections. */
-    final EligibilityWatch.@Nullable Check sharedCheck;
-
-    final boolean warmsUp;
+    private final CallbackThread callbacks = new CallbackThread();
 
     private final ElectionConfig configured;
-    private final Map<String, Election> elections = new TreeMap<>();
+    private final String noun;
+    private final Consumer<BooleanSupplier> warmUp;
     private volatile State state = State.NEW;
     /** Whether {@link #close} was called: no start follows. */
     private volatile boolean closed;
@@ -75,16 +73,29 @@ final class Node {
     private long startedNanos;
     private long pauseNanos;
 
-    Node(
-            ElectionConfig config,
-            @Nullable LocalElection single,
-            EligibilityWatch.@Nullable Check sharedCheck,
-            boolean warmsUp) {
+    /**
+     * Creates a node that has not started.
+     *
+     * @param noun what the application knows this node as, for messages
+     * @param warmUp begins the JVM warm-up, which may go on for as long as its argument is true
+     */
+    Node(ElectionConfig config, String noun, Consumer<BooleanSupplier> warmUp) {
         this.configured = config;
-        this.single = single;
-        this.sharedCheck = sharedCheck;
-        this.warmsUp = warmsUp;
+        this.noun = noun;
+        this.warmUp = warmUp;
     }
+
+    /** Returns the elections in which this node takes part. */
+    abstract List<LocalElection> elections();
+
+    /** Opens the stores of the kernels, and lets the generation {@linkplain Generation#listen listen}. May block. */
+    abstract void prepare(Generation next) throws StorageException, MeshException;
+
+    /** Starts the elections and the event loop of a prepared generation. Must not block, because the caller holds the monitor. */
+    abstract void run(Generation next);
+
+    /** Leaves one election, and waits for that and for the callbacks. */
+    abstract void close(LocalElection election);
 
     /** Returns the configuration, with the number that a lease store has given to this node. */
     synchronized ElectionConfig config() {
@@ -96,7 +107,7 @@ final class Node {
     synchronized Generation started() {
         Generation last = generation;
         if (last == null) {
-            throw new IllegalStateException("the " + noun() + " was not started");
+            throw new IllegalStateException("the " + noun + " was not started");
         }
         return last;
     }
@@ -109,30 +120,25 @@ final class Node {
     Explanation explain(Supplier<Explanation> onLoop, List<LocalElection> concerned) {
         Optional<Explanation> answer = isRunning() ? generation.loop.query(onLoop) : Optional.empty();
         if (!isRunning()) {
-            return Explanation.of(generation == null && !closed ? "not-started" : "stopped");
+            return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
-        Explanation known = answer.orElse(Explanation.of("does-not-answer"));
+        Explanation known = answer.orElse(Explanation.of(Explanation.DOES_NOT_ANSWER));
         boolean isLost = callbacks.stuckMillis() > LOST_MILLIS
                 && concerned.stream().anyMatch(each -> each.state.isApplicationBehind());
         return callbacks
                 .whyStuck()
-                .map(why -> (isLost ? Explanation.of("callback-stuck") : known).with("callbackStuck", why))
+                .map(why -> (isLost ? Explanation.of(Explanation.CALLBACK_STUCK) : known).with("callbackStuck", why))
                 .orElse(known);
     }
 
-    /** An attached kernel cannot be created anew: the application must build another election, or exit. */
-    boolean canRestart() {
-        return single == null || single.attachments.isEmpty();
+    /** Whether this node runs, or will again after its failure. */
+    boolean takesPart() {
+        return state == State.RUNNING || state == State.RECOVERING;
     }
 
-    private String noun() {
-        return single == null ? "node" : "election";
-    }
-
-    List<LocalElection> participants() {
-        return single != null
-                ? List.of(single)
-                : elections().stream().map(Election::participant).toList();
+    @Override
+    public void leaderChanged() {
+        warmUp.accept(this::isRunning);
     }
 
     // --- start
@@ -158,9 +164,9 @@ final class Node {
         refuseIfClosed();
         State before = state;
         if (before == State.STOPPING) {
-            throw new IllegalStateException("the " + noun() + " is still stopping: start it later");
+            throw new IllegalStateException("the " + noun + " is still stopping: start it later");
         } else if (before != State.NEW && before != State.STOPPED) {
-            throw new IllegalStateException("the " + noun() + " was started already");
+            throw new IllegalStateException("the " + noun + " was started already");
         } else if (generation != null && !canRestart()) {
             throw new IllegalStateException("an election with attached kernels is started once: build a new one");
         }
@@ -170,18 +176,21 @@ final class Node {
 
     private void refuseIfClosed() {
         if (closed) {
-            throw new IllegalStateException("this " + noun() + " was closed: build a new one");
+            throw new IllegalStateException("this " + noun + " was closed: build a new one");
         }
     }
 
     /** Opens and starts the next generation. Returns false, and leaves nothing open, if the node was stopped meanwhile. */
     private boolean launch(boolean recovers) throws ElectionStartException {
-        Generation next = new Generation(this, config());
+        Generation next = new Generation(this, config(), callbacks);
         boolean runs = false;
         try {
             next.open(generation, recovers);
+            prepare(next);
             runs = commit(next);
             return runs;
+        } catch (StorageException | MeshException | RegistrationException e) {
+            throw new ElectionStartException(e);
         } finally {
             if (!runs) {
                 next.abandon();
@@ -194,7 +203,7 @@ final class Node {
             return false;
         }
         callbacks.start(next.config.self());
-        next.start(participants());
+        run(next);
         startedNanos = NanoClock.nanos();
         generation = next;
         state = State.RUNNING;
@@ -204,7 +213,8 @@ final class Node {
     // --- the end of a generation
 
     /** Starts the next generation after a failure. Called on the thread of the one that has ended, and again if it throws. */
-    void ended(Generation ended, boolean hasFailed) {
+    @Override
+    public void ended(Generation ended, boolean hasFailed) {
         while (hasFailed && canRestart() && awaitRecovery(ended)) {
             try {
                 if (launch(true)) {
@@ -216,7 +226,7 @@ final class Node {
         }
         synchronized (this) {
             if (generation == ended) {
-                participants().forEach(each -> each.state.leave("stopped"));
+                elections().forEach(each -> each.state.leave("stopped"));
                 settle(State.HALTED);
             }
         }
@@ -265,7 +275,7 @@ final class Node {
     void close() {
         closed = true;
         stop();
-        participants().forEach(each -> each.state.dropCallbacks());
+        elections().forEach(each -> each.state.dropCallbacks());
     }
 
     private synchronized void beginStop() {
@@ -273,7 +283,7 @@ final class Node {
             generation.stop();
         }
         if (state != State.NEW || closed) {
-            participants().forEach(each -> each.state.leave("closed"));
+            elections().forEach(each -> each.state.leave("closed"));
         }
         switch (state) {
             case STARTING, RUNNING, RECOVERING -> {
@@ -294,13 +304,13 @@ final class Node {
         await(end);
     }
 
-    private void await(Future<?> end) {
+    void await(Future<?> end) {
         if (!isOnLoop() && !Waits.await(end, Waits.LIMIT_MILLIS)) {
             LOG.queued().error("{} did not stop within {} ms", config().self(), Waits.LIMIT_MILLIS);
         }
     }
 
-    private void awaitCallbacks() {
+    void awaitCallbacks() {
         if (!isOnLoop()) {
             callbacks.awaitQueued();
         }
@@ -310,51 +320,5 @@ final class Node {
     private synchronized boolean isOnLoop() {
         Generation last = generation;
         return last != null && last.loop.inLoop();
-    }
-
-    // --- named elections
-
-    /** Takes part in an election. During a recovery, the next generation opens it. */
-    synchronized Election open(LocalElection participant) {
-        Generation last = started();
-        if (state != State.RUNNING && state != State.RECOVERING) {
-            throw new IllegalStateException("the node has stopped");
-        } else if (elections.containsKey(participant.name)) {
-            throw new IllegalStateException("the election '" + participant.name + "' is open on this node already");
-        } else if (elections.size() >= ElectionNode.MOST_ELECTIONS) {
-            throw new IllegalStateException(
-                    ElectionNode.MOST_ELECTIONS + " elections are open on this node, which is the most");
-        }
-        last.open(participant);
-        Election election = new Election(this, participant);
-        elections.put(participant.name, election);
-        return election;
-    }
-
-    /** Leaves one election, and waits for that and for the callbacks. The single election takes its node along. */
-    void close(Election election) {
-        LocalElection participant = election.participant();
-        if (participant == single) {
-            close();
-            return;
-        }
-        Future<?> left;
-        synchronized (this) {
-            elections.remove(participant.name, election);
-            participant.state.leave("closed");
-            // under the monitor: else the loop could open a new election of this name before it closes this one
-            left = participant.run().close();
-        }
-        await(left);
-        awaitCallbacks();
-        participant.state.dropCallbacks();
-    }
-
-    synchronized Optional<Election> find(String name) {
-        return Optional.ofNullable(elections.get(name));
-    }
-
-    synchronized List<Election> elections() {
-        return List.copyOf(elections.values());
     }
 }

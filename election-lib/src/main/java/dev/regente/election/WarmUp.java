@@ -41,10 +41,10 @@ final class WarmUp {
         this.isWanted = isWanted;
     }
 
-    /** Warms up in the background while this node runs, unless the process has done so. A lease store's failover waits for the store. */
-    static void beginOnce(ElectionConfig like, Node node) {
-        if (like.leaseStore() == null && !BEGUN.getAndSet(true)) {
-            Waits.inBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, node::isRunning).run(like.algorithm()));
+    /** Warms up in the background for as long as a node runs, unless the process has done so. */
+    static void beginOnce(Algorithm algorithm, BooleanSupplier isRunning) {
+        if (!BEGUN.getAndSet(true)) {
+            Waits.inBackground("regente-warm-up", () -> new WarmUp(AUTOMATIC, isRunning).run(algorithm));
         }
     }
 

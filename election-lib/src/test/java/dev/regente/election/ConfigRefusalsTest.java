@@ -183,7 +183,7 @@ class ConfigRefusalsTest {
     void factsContainSettingsThatMustBeEqualOnAllNodes() {
         ElectionConfig config =
                 valid().lease(Duration.ofNanos(500_000_001)).build().config();
-        assertThat(config.facts())
+        assertThat(new NetworkSettings(config).facts())
                 .isEqualTo(Map.of(
                         "voters",
                         "1, 2, 3",
@@ -195,6 +195,7 @@ class ConfigRefusalsTest {
                         "500000001 ns",
                         "clock drift",
                         "10000 ppm"));
-        assertThat(valid().safety(Safety.TOKENS).build().config().facts()).doesNotContainKey("lease");
+        assertThat(new NetworkSettings(valid().safety(Safety.TOKENS).build().config()).facts())
+                .doesNotContainKey("lease");
     }
 }

@@ -1,5 +1,6 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
@@ -126,7 +127,7 @@ final class MembershipHistoryCheck {
         }
         ignored.put(from, verdict);
         if (verdict != before) {
-            node.explain("other-history", "of", from, "reason", inWords(verdict));
+            node.explain(Explanation.OTHER_HISTORY, "of", from, "reason", inWords(verdict));
         }
         // members are answered with members only once, or two nodes would never stop
         boolean mayBeStale = verdict == Verdict.BEHIND || verdict == Verdict.FORKED;
@@ -256,7 +257,12 @@ final class MembershipHistoryCheck {
 
     void explainIfStale() {
         if (isStale()) {
-            node.explain("stale-disk", "shownBy", voter.record().conflicts().staleBy(), "term", voter.promisedTerm());
+            node.explain(
+                    Explanation.STALE_DISK,
+                    "shownBy",
+                    voter.record().conflicts().staleBy(),
+                    "term",
+                    voter.promisedTerm());
         }
     }
 

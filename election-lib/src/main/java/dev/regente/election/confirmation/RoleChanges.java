@@ -1,5 +1,6 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.StateFields;
@@ -246,7 +247,7 @@ final class RoleChanges implements Nominator.Confirmation {
         }
         String mute = eligibility.whyMute();
         if (mute != null) {
-            node.explain("mute", "reason", mute);
+            node.explain(Explanation.NON_VOTING, "reason", mute);
             voter.refuse(from, boot, vote, 0);
             return;
         }

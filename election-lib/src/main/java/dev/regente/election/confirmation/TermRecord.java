@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A voter's durable votes, written as one record before any message that depends on them is sent.
  *
- * @param promisedTerm the highest term of a vote or an acknowledgement, and so a promise to support no lower one; 0 if none
+ * @param promisedTerm the highest term of a vote or an acknowledgement, and so a vote to support no lower one; 0 if none
  * @param promisedTo the candidate that got the vote in that term; never cleared without raising the term
  * @param ackedTerm the highest term in which a leader was acknowledged, or may be without a further write
  * @param ackedLeader the leader acknowledged in that term; overwritten, but never cleared

@@ -2,6 +2,7 @@ package dev.regente.election.kernel;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,26 @@ import org.jspecify.annotations.Nullable;
  * @param details names and values, in the order of printing
  */
 public record Explanation(String key, List<Detail> details) {
+    /** The key of an election that was not started yet. This and the following keys are those on which programs act. */
+    public static final String NOT_STARTED = "not-started";
+    /** The key of an election that was stopped or closed, or whose node has failed. */
+    public static final String STOPPED = "stopped";
+    /** The key of a node that takes no part any more, because its disk cannot be written. */
+    public static final String HALTED = "halted";
+    /** The key of a node whose event loop has not answered within a second. */
+    public static final String DOES_NOT_ANSWER = "does-not-answer";
+    /** The key of a node whose application has missed a change of the leadership, because a callback does not return. */
+    public static final String CALLBACK_STUCK = "callback-stuck";
+    /** The key of an election that runs, and knows no leader. */
+    public static final String NO_LEADER = "no-leader";
+    /** The key of the event that a voter is non-voting, and the name of the detail of a state that gives the reason. */
+    public static final String NON_VOTING = "mute";
+    /** The key of the event that this node has stopped for good, because its disk is older than the members of the cluster. */
+    public static final String STALE_DISK = "stale-disk";
+    /** The key of the event that this node ignores a peer whose members have another history. */
+    public static final String OTHER_HISTORY = "other-history";
+    /** The key of the event that a disk was asked to replace a lost one, although it votes already. */
+    public static final String NOTHING_TO_REPLACE = "nothing-to-replace";
 
     /** One named value. Names of durations end in their unit. */
     public record Detail(String name, String value) {
@@ -52,6 +73,14 @@ public record Explanation(String key, List<Detail> details) {
         List<Detail> more = new ArrayList<>(details);
         more.add(new Detail(name, String.valueOf(value)));
         return new Explanation(key, more);
+    }
+
+    /** Returns the value of the first detail with this name; empty if there is none. */
+    public Optional<String> detail(String name) {
+        return details.stream()
+                .filter(each -> each.name().equals(name))
+                .map(Detail::value)
+                .findFirst();
     }
 
     @Override

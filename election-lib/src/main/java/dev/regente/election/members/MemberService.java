@@ -1,6 +1,7 @@
 package dev.regente.election.members;
 
 import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.Log;
@@ -21,6 +22,7 @@ import dev.regente.election.protocol.Configuration.Member;
 import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.tcp.AdminRequest;
+import dev.regente.election.tcp.Mesh;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
-    private static final String CONNECTED = "connected";
     /** How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them yet. */
     private static final long PATIENCE_NANOS = 3_000_000_000L;
 
@@ -52,7 +53,7 @@ public final class MemberService {
         Optional<String> whyNotYet(Roster next);
 
         /** Hands a request to the kernel, which handles it at once. */
-        void ask(ElectionAsk ask);
+        void ask(Ask ask);
     }
 
     /** The voters whose silence holds up a change, since the first and until the last time that it was asked for. */
@@ -146,7 +147,8 @@ public final class MemberService {
             return kernel.isStale() ? Line.STALE : "answers";
         }
         String link = links.getOrDefault(member.id(), "unknown here");
-        boolean isSilent = kernel.token() > 0 && member.votes() && link.equals(CONNECTED) && !isVoting(member.id());
+        boolean isSilent =
+                kernel.token() > 0 && member.votes() && link.equals(Mesh.CONNECTED) && !isVoting(member.id());
         return isSilent ? "connected, but does not vote" : link;
     }
 
@@ -196,7 +198,7 @@ public final class MemberService {
             return new Refused(id + " is a " + MemberCodec.word(present.role()) + " already");
         }
         String link = loop.links().getOrDefault(id, "not connected");
-        if (!link.equals(CONNECTED)) {
+        if (!link.equals(Mesh.CONNECTED)) {
             return new Wait(
                     id + " must connect before it gets a vote: start it, with itself as /observer in its peers (" + link
                             + ")");
@@ -280,8 +282,9 @@ public final class MemberService {
         Roster roster = new Configuration(0, 0, next).roster(self);
         Map<NodeId, String> links = loop.links();
         Set<NodeId> silent = new TreeSet<>(roster.voters());
-        silent.removeIf(each ->
-                each.equals(self) || each.equals(changed) || (CONNECTED.equals(links.get(each)) && isVoting(each)));
+        silent.removeIf(each -> each.equals(self)
+                || each.equals(changed)
+                || (Mesh.CONNECTED.equals(links.get(each)) && isVoting(each)));
         int answering = roster.voters().size() - silent.size();
         if (answering >= roster.quorum()) {
             silence = null;

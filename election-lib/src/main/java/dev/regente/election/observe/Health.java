@@ -7,8 +7,12 @@ import java.util.Set;
 
 /** Health checks of a node, as for {@link ElectionHttp}'s {@code /live} and {@code /ready}. */
 public final class Health {
-    private static final Set<String> NOT_ALIVE =
-            Set.of("stopped", "halted", "not-started", "does-not-answer", "callback-stuck");
+    private static final Set<String> NOT_ALIVE = Set.of(
+            Explanation.STOPPED,
+            Explanation.HALTED,
+            Explanation.NOT_STARTED,
+            Explanation.DOES_NOT_ANSWER,
+            Explanation.CALLBACK_STUCK);
 
     private Health() {}
 
@@ -28,9 +32,6 @@ public final class Health {
         }
         return election.whyMute()
                 .map(why -> "this node has no vote: " + why)
-                .or(() -> election.explain().details().stream()
-                        .filter(detail -> detail.name().equals("callbackStuck"))
-                        .map(detail -> "a callback is stuck: " + detail.value())
-                        .findFirst());
+                .or(() -> election.explain().detail("callbackStuck").map(why -> "a callback is stuck: " + why));
     }
 }

@@ -104,7 +104,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     void deliver(Event<M> event) {
-        node.turns.take(() -> handle(event));
+        node.events.take(() -> handle(event));
     }
 
     private void handle(Event<M> event) {
@@ -192,7 +192,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
             throw new IllegalStateException("a kernel sent a message to itself");
         }
         if (to.equals(LeaseKernel.STORE)) {
-            node.register.send(name(), setup.codec().encode(message), answer -> received(to, answer));
+            node.store.send(name(), setup.codec().encode(message), answer -> received(to, answer));
         } else {
             sendToPeer(to, message);
         }

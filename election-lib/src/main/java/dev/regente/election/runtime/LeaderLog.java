@@ -4,6 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.ClockRate;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.tcp.Mesh;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,12 +27,9 @@ final class LeaderLog {
     private static final int MAX_NAMED = 5;
     private static final double PPM_OF_A_PERCENT = 10_000;
 
-    /** The link state of a peer that can vote. */
-    static final String CONNECTED = "connected";
-
     /** The present state of the node. */
     interface View {
-        /** Returns the link state of each peer: {@link #CONNECTED}, or in a few words why it cannot vote. */
+        /** Returns the link state of each peer: {@link Mesh#CONNECTED}, or in a few words why it cannot vote. */
         Map<NodeId, String> links();
 
         /** Returns why this node cannot vote although it is a voter; null if it can. */
@@ -40,13 +38,11 @@ final class LeaderLog {
         /** Says which wall clocks are off, and by how much; empty if none is. */
         Optional<String> clockProblem();
 
-        /** Says why the database that confirms leaders cannot be used; empty if it can, or there is none. */
-        Optional<String> databaseProblem();
+        /** Says why the lease store cannot be used; empty if it can, or there is none. */
+        Optional<String> storeProblem();
 
         /** Says why the lease store has not renewed a lease; empty if there is no lease store. */
-        default Optional<String> whyNotRenewed() {
-            return databaseProblem();
-        }
+        Optional<String> whyNotRenewed();
 
         /** Says which links or disk are too slow for the settings; empty if none is. */
         Optional<String> slowness();
@@ -83,7 +79,7 @@ final class LeaderLog {
 
     private final Reminder clockReminder = new Reminder(0, 60 * MINUTE);
     private final Reminder wallClockReminder = new Reminder(0, 60 * MINUTE);
-    private final Reminder databaseReminder = new Reminder(SECOND, MINUTE);
+    private final Reminder storeReminder = new Reminder(SECOND, MINUTE);
 
     private record Heard(String election, ElectionNotice notice, long nanos) {}
 
@@ -264,12 +260,12 @@ final class LeaderLog {
         if (wallClockReminder.isDue(clockProblem.isPresent(), now)) {
             warn.accept(clockProblem.get() + ": check the time service (NTP)");
         }
-        Optional<String> databaseProblem = view.databaseProblem();
-        if (databaseProblem.isEmpty() && databaseReminder.hasWarned()) {
+        Optional<String> storeProblem = view.storeProblem();
+        if (storeProblem.isEmpty() && storeReminder.hasWarned()) {
             info.accept("the lease store answers again");
         }
-        if (databaseReminder.isDue(databaseProblem.isPresent(), now)) {
-            warn.accept(databaseProblem.get());
+        if (storeReminder.isDue(storeProblem.isPresent(), now)) {
+            warn.accept(storeProblem.get());
         }
         // without a leader, the warning above includes this
         boolean hasLeaders = leaderlessSince.isEmpty();
@@ -277,8 +273,8 @@ final class LeaderLog {
             warn.accept("has no vote, so that the cluster survives one failure less: " + whyMute);
         }
         peerReminders.forEach((peer, reminder) -> {
-            String link = links.getOrDefault(peer, CONNECTED);
-            boolean connected = link.equals(CONNECTED);
+            String link = links.getOrDefault(peer, Mesh.CONNECTED);
+            boolean connected = link.equals(Mesh.CONNECTED);
             if (connected && reminder.hasWarned()) {
                 info.accept(peer + " is back");
             }
@@ -295,8 +291,8 @@ final class LeaderLog {
         }
         List<String> missing = new ArrayList<>();
         for (NodeId voter : peerReminders.keySet()) {
-            String link = links.getOrDefault(voter, CONNECTED);
-            if (!link.equals(CONNECTED)) {
+            String link = links.getOrDefault(voter, Mesh.CONNECTED);
+            if (!link.equals(Mesh.CONNECTED)) {
                 missing.add(voter + " (" + link + ")");
             }
         }

@@ -4,7 +4,7 @@ import dev.regente.election.clocks.ClockComparison;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.runtime.CandidateRegistration;
+import dev.regente.election.lease.runtime.StoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.Timers;
@@ -12,8 +12,10 @@ import dev.regente.election.loop.Waits;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
+import dev.regente.election.tcp.OwnAddress;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -43,6 +45,10 @@ public final class NodeLoop {
 
     private static final Log LOG = Log.of(NodeLoop.class);
     private static final long QUERY_MILLIS = 1_000;
+    /** A channel without messages: who has it can follow a change of the members. */
+    private static final String MEMBERS = "regente-members";
+    /** A channel without messages: who has it understands the history of the members. */
+    static final String HISTORY = "regente-history";
 
     /**
      * A channel that many elections share.
@@ -57,10 +63,6 @@ public final class NodeLoop {
      * memory, it is called again.
      */
     public interface Owner {
-        /** Returns this process as a candidate of a lease store; null if a majority of the nodes confirms leaders. */
-        default CandidateRegistration registration() {
-            return null;
-        }
 
         /** The node has failed and does not lead any more. Must allocate nothing. */
         default void suspend() {}
@@ -82,11 +84,6 @@ public final class NodeLoop {
     private final MeshConfig config;
     private final EventLoop loop;
     private final RunningNode node;
-    /** A channel without messages: who has it can follow a change of the members. */
-    private static final String MEMBERS = "regente-members";
-    /** A channel without messages: who has it understands the history of the members. */
-    static final String HISTORY = "regente-history";
-
     private final NodeShutdown end;
     /** What completes the future of each submitted task that has not run. */
     private final Set<Runnable> unanswered = ConcurrentHashMap.newKeySet();
@@ -101,7 +98,12 @@ public final class NodeLoop {
      * @throws MeshException if the system cannot open a selector
      */
     public NodeLoop(
-            MeshConfig config, List<KernelSetup<?>> kernels, Sharing sharing, Owner owner, CallbackThread callbacks)
+            MeshConfig config,
+            List<KernelSetup<?>> kernels,
+            Sharing sharing,
+            StoreLink store,
+            Owner owner,
+            CallbackThread callbacks)
             throws MeshException {
         List<String> channels =
                 new ArrayList<>(kernels.stream().map(KernelSetup::name).toList());
@@ -111,17 +113,13 @@ public final class NodeLoop {
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
         channels.add(HISTORY);
-        CandidateRegistration registration = owner.registration();
-        this.config = (registration == null
-                        ? config
-                        : registration.key().map(config::withKey).orElse(config))
-                .withChannels(channels);
+        this.config = store.secure(config).withChannels(channels);
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());
         } catch (IOException e) {
             throw new MeshException("cannot open a selector: " + e.getMessage());
         }
-        this.node = new RunningNode(this.config, loop, kernels, sharing, registration, callbacks, this::fail);
+        this.node = new RunningNode(this.config, loop, kernels, sharing, store, callbacks, this::fail);
         this.end = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
@@ -150,7 +148,7 @@ public final class NodeLoop {
 
     /** Opens the port, and may block. {@link #start} or {@link #abandon} must follow. */
     public void listen() throws MeshException {
-        if (node.register == null || node.register.hasPort()) {
+        if (node.store.hasPort()) {
             node.mesh.open();
         } else {
             node.mesh.openWithoutPort();
@@ -164,7 +162,7 @@ public final class NodeLoop {
      */
     public void start(Runnable first) {
         node.disk.start();
-        node.startRegister();
+        node.store.start(loop, () -> OwnAddress.find(config.bind(), port()), node.mesh::changePeers);
         loop.execute(() -> {
             first.run();
             node.start();
@@ -177,7 +175,7 @@ public final class NodeLoop {
     public void abandon() {
         node.mesh.abandon();
         node.disk.abandon();
-        node.abandonRegister();
+        node.store.abandon();
         try {
             loop.close();
         } catch (IOException e) {
@@ -294,9 +292,9 @@ public final class NodeLoop {
         return node.mesh.certificateEnd();
     }
 
-    /** Adds to an explanation what the lease store does, and what missing connections mean. */
-    public Explanation explainRegister(Explanation state, String election, Map<NodeId, String> links) {
-        return node.register.explain(state, election, !links.isEmpty() && !links.containsValue(LeaderLog.CONNECTED));
+    /** Adds to an explanation what is wrong with the lease store, and what missing connections then mean. */
+    public Explanation explainStore(Explanation state, String election, Map<NodeId, String> links) {
+        return node.store.explain(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
     }
 
     /**

@@ -19,7 +19,7 @@ final class NodeShutdown {
     private static final int MEMORY_PROBES = 10;
     private static final long MEMORY_PROBE_NANOS = 10_000_000L;
     /** How long the end of a node waits for the lease store. */
-    private static final long REGISTER_MILLIS = 2_000;
+    private static final long STORE_MILLIS = 2_000;
 
     private final String logName;
     private final NodeLoop.Owner owner;
@@ -58,9 +58,7 @@ final class NodeShutdown {
     void closeAll() {
         node.mesh.close(() -> {
             node.disk.stop();
-            if (node.register != null) {
-                node.register.stop();
-            }
+            node.store.stop();
             node.loop.stop();
         });
     }
@@ -70,7 +68,7 @@ final class NodeShutdown {
         // first what needs no memory
         owner.suspend();
         if (node.isRunning()) {
-            node.turns.end();
+            node.events.end();
             failure = e;
         }
         awaitMemory();
@@ -80,7 +78,7 @@ final class NodeShutdown {
         report();
         node.mesh.abandon();
         node.disk.abandon();
-        node.abandonRegister();
+        node.store.abandon();
     }
 
     private void report() {
@@ -105,7 +103,7 @@ final class NodeShutdown {
     /** Closes the stores after the end of the loop, and tells the owner. */
     void finish() {
         if (failure == null) {
-            awaitRegister();
+            awaitStore();
         }
         if (awaitDisk()) {
             owner.closeStores();
@@ -115,10 +113,10 @@ final class NodeShutdown {
     }
 
     /** Waits until the leadership is released in the lease store, or for a while: then the others wait for its end. */
-    private void awaitRegister() {
+    private void awaitStore() {
         try {
-            if (node.register != null && !node.register.awaitStop(REGISTER_MILLIS)) {
-                node.abandonRegister();
+            if (!node.store.awaitStop(STORE_MILLIS)) {
+                node.store.abandon();
                 LOG.warn(
                         "{}: the lease store did not answer in time, so that others may wait for the end of the lease",
                         logName);

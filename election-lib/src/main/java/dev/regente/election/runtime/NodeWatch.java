@@ -5,7 +5,6 @@ import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
-import dev.regente.election.lease.runtime.StoreThread;
 import dev.regente.election.loop.ClockWatch;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
@@ -166,13 +165,13 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     @Override
-    public Optional<String> databaseProblem() {
-        return Optional.ofNullable(node.register == null ? null : node.register.problem());
+    public Optional<String> storeProblem() {
+        return Optional.ofNullable(node.store.problem());
     }
 
     @Override
     public Optional<String> whyNotRenewed() {
-        return Optional.ofNullable(node.register).map(StoreThread::whyNotRenewed);
+        return Optional.ofNullable(node.store.whyNotRenewed());
     }
 
     @Override

@@ -2,13 +2,11 @@ package dev.regente.election.runtime;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
-import dev.regente.election.lease.runtime.CandidateRegistration;
-import dev.regente.election.lease.runtime.StoreThread;
+import dev.regente.election.lease.runtime.StoreLink;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
-import dev.regente.election.tcp.OwnAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -25,11 +23,10 @@ final class RunningNode implements Mesh.Listener {
     final EventLoop loop;
     final Mesh mesh;
     final DiskThread disk;
-    /** Null if a majority of the nodes confirms leaders. */
-    final StoreThread register;
+    final StoreLink store;
 
     final SplittableRandom random = new SplittableRandom();
-    final KernelEventQueue turns;
+    final KernelEventQueue events;
     final NodeWatch watch;
     /** The channel that elections share, numbered after the others; null if there is none. */
     final SharedChannel shared;
@@ -48,7 +45,6 @@ final class RunningNode implements Mesh.Listener {
      * @param config its channels are those of the kernels in this order, then the shared one, if any, then {@link
      *     PeerClocks#CHANNEL}
      * @param sharing the channel that elections share, or null
-     * @param membership this process as a candidate of a lease store, or null
      * @param onBroken called with the reason when the node must stop
      */
     RunningNode(
@@ -56,7 +52,7 @@ final class RunningNode implements Mesh.Listener {
             EventLoop loop,
             List<KernelSetup<?>> kernels,
             NodeLoop.Sharing sharing,
-            CandidateRegistration registration,
+            StoreLink store,
             CallbackThread callbacks,
             Consumer<String> onBroken) {
         this.self = config.self();
@@ -66,11 +62,9 @@ final class RunningNode implements Mesh.Listener {
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
         this.disk = new DiskThread("regente-" + self + "-disk", loop);
-        this.register = registration == null
-                ? null
-                : new StoreThread("regente-" + self + "-database", registration, loop, mesh::changePeers);
+        this.store = store;
         this.watch = new NodeWatch(this, config);
-        this.turns = new KernelEventQueue(loop, watch::checkClocks);
+        this.events = new KernelEventQueue(loop, watch::checkClocks);
         for (KernelSetup<?> kernel : kernels) {
             KernelHost<?> host = new KernelHost<>(this, kernel, hosts.size() + 1, kernel.name());
             hosts.add(host);
@@ -88,27 +82,13 @@ final class RunningNode implements Mesh.Listener {
         hosts.forEach(host -> host.start(config.identity()));
     }
 
-    /** Begins to use the lease store, once the port is open. */
-    void startRegister() {
-        if (register != null) {
-            register.start(() -> OwnAddress.find(config.bind(), mesh.port()));
-        }
-    }
-
-    /** Ends the use of the lease store without its queued requests. */
-    void abandonRegister() {
-        if (register != null) {
-            register.abandon();
-        }
-    }
-
     boolean isRunning() {
-        return !turns.haveEnded();
+        return !events.haveEnded();
     }
 
     /** Stops all kernels: none gets another event. */
     void stop() {
-        turns.end();
+        events.end();
         hosts.forEach(KernelHost::stopTimers);
         if (shared != null) {
             shared.stop();

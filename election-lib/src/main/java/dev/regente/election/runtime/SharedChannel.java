@@ -115,7 +115,7 @@ final class SharedChannel implements Mesh.Receiver {
 
     void linkDown(NodeId peer) {
         connections.get(peer).reset(false);
-        node.turns.withFrozenClock(() -> List.copyOf(elections.values()).forEach(host -> host.linkDown(peer)));
+        node.events.withFrozenClock(() -> List.copyOf(elections.values()).forEach(host -> host.linkDown(peer)));
     }
 
     /** Handles a frame of a peer. A malformed one ends the connection, because later frames refer to it. */
@@ -128,7 +128,7 @@ final class SharedChannel implements Mesh.Receiver {
         try {
             connection.in.read(payload, connection);
         } finally {
-            node.turns.unfreezeClock();
+            node.events.unfreezeClock();
         }
     }
 
@@ -141,7 +141,7 @@ final class SharedChannel implements Mesh.Receiver {
     }
 
     private void runRound(boolean main, Runnable work) {
-        node.turns.withFrozenClock(() -> {
+        node.events.withFrozenClock(() -> {
             if (main) {
                 long stamp = node.loop.now();
                 connections.values().forEach(connection -> connection.out.beginRound(RoundKind.HEARTBEATS, stamp));
@@ -230,7 +230,7 @@ final class SharedChannel implements Mesh.Receiver {
 
         @Override
         public void roundBegan(RoundKind kind, long stampNanos) {
-            node.turns.freezeClock();
+            node.events.freezeClock();
             if (kind == RoundKind.HEARTBEATS) {
                 node.watch.heartbeat(peer, stampNanos);
                 out.beginRound(RoundKind.ACKNOWLEDGEMENTS, stampNanos);
@@ -240,7 +240,7 @@ final class SharedChannel implements Mesh.Receiver {
         @Override
         public void roundEnded() {
             out.endRound();
-            node.turns.unfreezeClock();
+            node.events.unfreezeClock();
         }
 
         @Override

@@ -37,6 +37,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Used on the event loop only, except for {@link #open}, which is called before the loop starts.
  */
 public final class Mesh {
+    /** The link state of a peer that is connected, and whose votes count. */
+    public static final String CONNECTED = "connected";
+
     private static final Log LOG = Log.of(Mesh.class);
     private static final int MAX_SILENT_TICKS = 10;
 
@@ -339,7 +342,7 @@ public final class Mesh {
         if (peer.link == null) {
             return peer.problem;
         }
-        return disk(peer.link.hello()) == Disk.UNKNOWN ? "connected with an unknown disk" : "connected";
+        return disk(peer.link.hello()) == Disk.UNKNOWN ? "connected with an unknown disk" : CONNECTED;
     }
 
     private Disk disk(Hello hello) {

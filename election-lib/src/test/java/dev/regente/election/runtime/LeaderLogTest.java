@@ -26,7 +26,7 @@ class LeaderLogTest {
     private final List<String> lines = new ArrayList<>();
     private String whyMute;
     private Optional<String> clockProblem = Optional.empty();
-    private Optional<String> databaseProblem = Optional.empty();
+    private Optional<String> storeProblem = Optional.empty();
     private Optional<String> slowness = Optional.empty();
     /** Far from 0, as a monotonic clock may be, and about to overflow. */
     private long now = Long.MAX_VALUE - 100 * SECOND;
@@ -52,8 +52,13 @@ class LeaderLogTest {
                 }
 
                 @Override
-                public Optional<String> databaseProblem() {
-                    return databaseProblem;
+                public Optional<String> whyNotRenewed() {
+                    return storeProblem;
+                }
+
+                @Override
+                public Optional<String> storeProblem() {
+                    return storeProblem;
                 }
 
                 @Override
@@ -249,13 +254,13 @@ class LeaderLogTest {
         publish("", new Elected(5));
         advanceSeconds(1);
         assertLogged("INFO leads, token 5");
-        databaseProblem = Optional.of("the database has not answered for 3 s");
+        storeProblem = Optional.of("the database has not answered for 3 s");
         publish("", new Revoked(5, ElectionNotice.Reason.QUORUM_LOST));
         advanceSeconds(2);
         assertLogged(
                 "INFO leads no more, because the database has not answered for 3 s, token 5",
                 "WARN the database has not answered for 3 s");
-        databaseProblem = Optional.empty();
+        storeProblem = Optional.empty();
         advanceSeconds(2);
         assertLogged("INFO the lease store answers again");
     }

@@ -196,9 +196,9 @@ public class ReplicatedLog extends NodeLog {
      * not say. A new disk that takes part too early loses sales.
      */
     static boolean mayBeUnadmitted(Explanation state) {
-        return state.key().equals("does-not-answer")
-                || state.key().equals("halted")
-                || state.details().stream().anyMatch(detail -> detail.name().equals("mute"));
+        return state.key().equals(Explanation.DOES_NOT_ANSWER)
+                || state.key().equals(Explanation.HALTED)
+                || state.detail(Explanation.NON_VOTING).isPresent();
     }
 
     // ---- callers
@@ -325,7 +325,7 @@ public class ReplicatedLog extends NodeLog {
     @Override
     public void onElection(ElectionEvent event) {
         if (event.kind() != ElectionEvent.Kind.EXPLAIN
-                || !event.explanation().key().equals("stale-disk")) {
+                || !event.explanation().key().equals(Explanation.STALE_DISK)) {
             return;
         }
         long last = Math.max(lastIndex, database.applied());

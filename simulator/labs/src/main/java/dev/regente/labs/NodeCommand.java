@@ -1,6 +1,7 @@
 package dev.regente.labs;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.lease.runtime.StoreLink;
 import dev.regente.election.runtime.CallbackThread;
 import dev.regente.election.runtime.KernelHost;
 import dev.regente.election.runtime.KernelSetup;
@@ -97,7 +98,8 @@ final class NodeCommand extends LabCommand.Base {
                         null,
                         null);
                 MeshConfig network = network(cluster, lab, nodes, storage.identity());
-                NodeLoop loop = new NodeLoop(network, List.of(setup), null, new Owner(report), new CallbackThread());
+                NodeLoop loop = new NodeLoop(
+                        network, List.of(setup), null, StoreLink.NONE, new Owner(report), new CallbackThread());
                 try {
                     loop.listen();
                 } catch (MeshException e) {

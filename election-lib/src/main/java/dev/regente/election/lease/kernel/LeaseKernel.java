@@ -138,9 +138,9 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             return Explanation.of("follows", "leader", leader(), "term", row.term(), "knownFrom", "the " + storeName);
         }
         if (!access.isKnown()) {
-            return Explanation.of("no-leader", storeName.replace(' ', '-'), "has not answered yet");
+            return Explanation.of(Explanation.NO_LEADER, storeName.replace(' ', '-'), "has not answered yet");
         }
-        Explanation why = Explanation.of("no-leader", "lastTerm", row.term());
+        Explanation why = Explanation.of(Explanation.NO_LEADER, "lastTerm", row.term());
         if (row.isHolderUnknown()) {
             why = why.with(
                     "holder",

@@ -15,6 +15,7 @@ import dev.regente.election.protocol.ElectionMessage.ChangeRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.wire.ElectionCodec;
 import java.io.IOException;
 import java.time.Duration;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * connection. Requests that were queued meanwhile form a batch. From time to time it renews this candidate, and lists the others.
  * That upkeep lets requests pass: beside it, a leader still renews in time if each answer takes a quarter of its lease.
  */
-public final class StoreThread {
+public final class StoreThread implements StoreLink {
     private static final Log LOG = Log.of(StoreThread.class);
 
     /** Further requests are dropped: the kernels send them again. */
@@ -66,10 +67,10 @@ public final class StoreThread {
     }
 
     private final CandidateRegistration registration;
-    private final EventLoop loop;
-    private final Consumer<Map<NodeId, Address>> onCandidates;
     private final SupervisedThread thread;
     private final LinkedBlockingQueue<Request> queue = new LinkedBlockingQueue<>(MAX_QUEUED);
+    private EventLoop loop;
+    private Consumer<Map<NodeId, Address>> onCandidates;
     private Supplier<Address> ownAddress;
     private volatile boolean abandoned;
     private volatile boolean started;
@@ -94,32 +95,29 @@ public final class StoreThread {
     private boolean wasAsked;
     private boolean hasEnded;
 
-    /** @param onCandidates gets the addresses of the other candidates, on the loop */
-    public StoreThread(
-            String name,
-            CandidateRegistration registration,
-            EventLoop loop,
-            Consumer<Map<NodeId, Address>> onCandidates) {
+    /** Creates a thread with this name, and does not start it. */
+    public StoreThread(String name, CandidateRegistration registration) {
         this.registration = registration;
-        this.loop = loop;
-        this.onCandidates = onCandidates;
         this.thread = new SupervisedThread(name, this::next, this::failed);
         registration.session.yieldTo(this::yieldToRequests);
     }
 
-    /** @param newOwnAddress returns where this node listens for the other candidates; may block */
-    public void start(Supplier<Address> newOwnAddress) {
-        ownAddress = newOwnAddress;
+    @Override
+    public MeshConfig secure(MeshConfig network) {
+        return registration.key().map(network::withKey).orElse(network);
+    }
+
+    @Override
+    public void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {
+        this.loop = loop;
+        this.ownAddress = ownAddress;
+        this.onCandidates = onCandidates;
         upkeepDueNanos = NanoClock.nanos();
         started = true;
         thread.start();
     }
 
-    /**
-     * Queues the message of an election's kernel. To its host the store is a participant like a peer, which exchanges bytes.
-     *
-     * @param onAnswer called on the loop
-     */
+    @Override
     public void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
         try {
             ChangeRow change = (ChangeRow) CODEC.decode(message).body();
@@ -136,7 +134,7 @@ public final class StoreThread {
         }
     }
 
-    /** Says for how long the store has not answered, or has failed and why, or that it is too slow for the lease; null if it works. Thread-safe. */
+    @Override
     public @Nullable String problem() {
         Long since = waitingSinceNanos;
         String reason = failure;
@@ -160,7 +158,7 @@ public final class StoreThread {
         return isSilent ? store + ", or its connection pool, has not answered for " + seconds + " s" : tooSlow;
     }
 
-    /** Says why a lease has ended that was not renewed. Thread-safe. */
+    @Override
     public String whyNotRenewed() {
         String problem = problem();
         return problem != null
@@ -170,11 +168,7 @@ public final class StoreThread {
                         + " ms; was this process paused?)";
     }
 
-    /**
-     * Adds to the explanation of an election what is wrong with the store, and why this node only follows. Thread-safe.
-     *
-     * @param isAlone whether there are other candidates, and none of them is connected
-     */
+    @Override
     public Explanation explain(Explanation state, String election, boolean isAlone) {
         String store = registration.settings.name();
         String problem = refused.getOrDefault(election, problem());
@@ -185,7 +179,7 @@ public final class StoreThread {
         return isAlone ? answer.with("slower", slower) : answer;
     }
 
-    /** Whether this node listens, and connects to the other candidates. */
+    @Override
     public boolean hasPort() {
         return registration.hasPort;
     }
@@ -201,23 +195,28 @@ public final class StoreThread {
         waitingSinceNanos = null;
     }
 
-    /** Ends the thread after all queued requests. */
+    @Override
     public void stop() {
         if (!queue.offer(END)) {
             abandon();
         }
     }
 
-    /** Ends the thread after the present request, and drops the queued ones. May be called more than once. */
+    @Override
     public void abandon() {
         abandoned = true;
         queue.clear();
         queue.offer(END);
     }
 
-    /** Waits for the thread to end. Returns false if it still runs after {@code millis}. */
+    @Override
     public boolean awaitStop(long millis) throws InterruptedException {
         return !started || thread.awaitEnd(millis);
+    }
+
+    @Override
+    public void leave() {
+        registration.leave();
     }
 
     private boolean next() throws InterruptedException, RegistrationException {

@@ -1,0 +1,80 @@
+package dev.regente.election;
+
+import dev.regente.election.loop.Log;
+import dev.regente.election.loop.SupervisedThread;
+import dev.regente.election.runtime.ElectionMeter;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+/** Forwards all calls to several metrics. Their exceptions are logged. */
+final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
+    private static final Log LOG = Log.of("dev.regente.election.Callbacks");
+    static final AllMetrics NONE = new AllMetrics(List.of());
+
+    private final List<ElectionMetrics> all;
+    private final AtomicBoolean failed = new AtomicBoolean();
+
+    AllMetrics(List<ElectionMetrics> all) {
+        this.all = all;
+    }
+
+    private void each(Consumer<ElectionMetrics> call) {
+        for (ElectionMetrics metrics : all) {
+            try {
+                call.accept(metrics);
+            } catch (Throwable e) {
+                // most are called on the event loop, which must not fail with them
+                if (!failed.getAndSet(true)) {
+                    SupervisedThread.log(
+                            () -> LOG.error("metrics of the application failed (further failures are not logged)", e));
+                }
+            }
+        }
+    }
+
+    @Override
+    public void electionBegan(String cause) {
+        each(metrics -> metrics.electionBegan(cause));
+    }
+
+    @Override
+    public void elected(long token) {
+        each(metrics -> metrics.elected(token));
+    }
+
+    @Override
+    public void revoked(RevokeReason reason, long tenureNanos) {
+        each(metrics -> metrics.revoked(reason, tenureNanos));
+    }
+
+    @Override
+    public void leadExtended(long slackNanos) {
+        each(metrics -> metrics.leadExtended(slackNanos));
+    }
+
+    @Override
+    public void recordDurable(long nanos) {
+        each(metrics -> metrics.recordDurable(nanos));
+    }
+
+    @Override
+    public void echo(int peer, long nanos) {
+        each(metrics -> metrics.echo(peer, nanos));
+    }
+
+    @Override
+    public void heartbeatsMissed(int leader, long count) {
+        each(metrics -> metrics.heartbeatsMissed(leader, count));
+    }
+
+    @Override
+    public void paused(long nanos) {
+        each(metrics -> metrics.paused(nanos));
+    }
+
+    @Override
+    public void callbackFailed(String callback) {
+        each(metrics -> metrics.callbackFailed(callback));
+    }
+}

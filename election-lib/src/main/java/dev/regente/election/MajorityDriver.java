@@ -1,0 +1,171 @@
+package dev.regente.election;
+
+import dev.regente.election.confirmation.ElectionKernel;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.NanoClock;
+import dev.regente.election.members.MemberService;
+import dev.regente.election.members.StoredMembers;
+import dev.regente.election.protocol.Configuration;
+import dev.regente.election.protocol.Configuration.Member;
+import dev.regente.election.protocol.ElectionAsk;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.AdminRequest;
+import dev.regente.election.tcp.Mesh;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The driver of an election whose leaders a majority of voters confirms. It adds the state of this voter, and passes changes of the members
+ * to the network and the attached kernels.
+ */
+final class MajorityDriver extends ElectionDriver implements MemberService.Host {
+    private final ElectionKernel kernel;
+    /** Answers operators; null if the members cannot change. */
+    private @Nullable MemberService memberService;
+    /** The members since the last change; null if there was none. */
+    private volatile @Nullable Configuration changed;
+
+    private List<String> warnings = List.of();
+
+    MajorityDriver(Parts parts, ElectionKernel kernel) {
+        super(parts, kernel, kernel::explainState, kernel);
+        this.kernel = kernel;
+    }
+
+    // --- this voter
+
+    @Override
+    public void explained(Explanation explanation, long nanos) {
+        if (explanation.key().equals(Explanation.STALE_DISK)) {
+            LOG.error("{} neither leads nor votes any more: {}", config.self(), kernel.whyMute());
+        } else if (explanation.key().equals(Explanation.OTHER_HISTORY)) {
+            String peer = explanation.detail("of").orElse("");
+            LOG.warn(
+                    "{} ignores {}: {}",
+                    config.self(),
+                    peer,
+                    explanation.detail("reason").orElse(""));
+        }
+        super.explained(explanation, nanos);
+    }
+
+    @Override
+    Optional<String> whyNonVoting() {
+        return Optional.ofNullable(kernel.whyMute());
+    }
+
+    @Override
+    boolean isHalted() {
+        return kernel.hasStorageFailed();
+    }
+
+    @Override
+    public Optional<String> slowness() {
+        return roster().votes(config.self()) ? loop().slowness(config.settings(), roster()) : Optional.empty();
+    }
+
+    @Override
+    Explanation explainConfirmation(Explanation known, Map<NodeId, String> links) {
+        if (!known.key().equals(Explanation.NO_LEADER)) {
+            return known;
+        }
+        Roster roster = roster();
+        long reachable = roster.voters().stream()
+                .filter(id -> id.equals(config.self()) || Mesh.CONNECTED.equals(links.get(id)))
+                .count();
+        return state.withLastExplanation(known, NanoClock.nanos())
+                .with("voters", roster.voters().size())
+                .with("needed", roster.quorum())
+                .with("reachable", reachable);
+    }
+
+    // --- the members
+
+    @Override
+    void acceptMemberChanges() {
+        memberService = new MemberService(config.self(), kernel, loop(), state.callbacks.memberRights, this);
+        config.data().ifPresent(any -> loop().callAllPeers());
+    }
+
+    @Override
+    public String asked(String question, AdminRequest.Asker asker) {
+        return memberService == null ? "" : memberService.answer(question, asker);
+    }
+
+    @Override
+    public void connected(NodeId peer, String profile) {
+        if (memberService != null && changed != null && loop().comparesHistory(peer)) {
+            ask(new ElectionAsk.TellMembers(peer));
+        }
+        super.connected(peer, profile);
+    }
+
+    @Override
+    public void published(Notice notice, long nanos) {
+        super.published(notice, nanos);
+        if (notice instanceof ElectionNotice.ChangeEnded it && memberService != null) {
+            memberService.changeEnded(it.refused());
+        } else if (notice instanceof ElectionNotice.MembersChanged it) {
+            membersChanged(it);
+        }
+    }
+
+    /** Passes the members that the kernel has from now on to the network and the attached kernels. */
+    private void membersChanged(ElectionNotice.MembersChanged change) {
+        NodeId self = config.self();
+        Configuration configuration = change.configuration();
+        Map<NodeId, Address> peers = new TreeMap<>();
+        configuration.members().forEach(each -> peers.put(each.id(), Address.parse(each.address())));
+        boolean isMember = peers.remove(self) != null;
+        Roster roster = configuration.roster(self);
+        List<String> overrides =
+                StoredMembers.overrides(config.withAddress(config.roster().member(self)), configuration.members());
+        if (!overrides.equals(warnings)) {
+            warnings = overrides;
+            overrides.forEach(line -> LOG.warn("{}: {}", self, line));
+        }
+        loop().changeMembers(roster, peers, isMember);
+        changed = configuration;
+        attachments.forEach(attachment -> attachment.passMembers(roster, change.isFirstDisk()));
+    }
+
+    /** The members that this node knows, without their addresses. */
+    private Roster roster() {
+        Configuration known = changed;
+        return known == null ? config.roster() : known.roster(config.self());
+    }
+
+    @Override
+    public List<Member> members() {
+        Configuration known = changed;
+        return known != null ? known.members() : config.members();
+    }
+
+    @Override
+    public Optional<String> whyFixed() {
+        for (Attachment<?> each : attachments) {
+            if (!each.followsMembers()) {
+                return Optional.of(each.name() + ", which runs beside the election, cannot follow a change: stop all"
+                        + " nodes, and start them with other peers");
+            }
+        }
+        return config.data().isEmpty()
+                ? Optional.of("nodes without a data directory forget their members: restart them with other peers")
+                : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> whyNotYet(Roster next) {
+        return attachments.stream()
+                .map(each -> each.whyNotYet(next))
+                .filter(reason -> !reason.isEmpty())
+                .findFirst();
+    }
+}

@@ -1,0 +1,95 @@
+package dev.regente.election;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Durations;
+import dev.regente.election.security.CredentialSource;
+import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.security.TlsFiles;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.MeshConfig;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Derives from the configuration of a node how it connects to its peers, and what it tells them. */
+record NetworkSettings(ElectionConfig config) {
+    /**
+     * Returns the configuration of this node's network.
+     *
+     * @param identity the random number of this node's data directory
+     * @param electionsOnly whether the connections carry only messages of elections. These are no secret, so a shared key is
+     *     enough
+     * @param moreFacts settings that must be equal on all nodes, in addition to {@link #facts}
+     * @param service the address of this node's application; null for none
+     */
+    MeshConfig mesh(long identity, boolean electionsOnly, Map<String, String> moreFacts, @Nullable Service service) {
+        Map<NodeId, Address> peers = new TreeMap<>();
+        config.addresses().forEach((id, address) -> peers.put(id, Address.parse(address)));
+        peers.remove(config.self());
+        Map<String, String> all = facts();
+        all.putAll(moreFacts);
+        return new MeshConfig(
+                config.cluster(),
+                config.self(),
+                Address.parse(config.bind()),
+                peers,
+                identity,
+                new SecureRandom().nextLong(),
+                all,
+                profile(service),
+                List.of(),
+                // the candidates of a lease store have a key too
+                config.insecure()
+                        || config.leaseStore() != null
+                        || (electionsOnly && config.security() instanceof Security.SharedKey),
+                credentials(),
+                MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
+    }
+
+    /** The settings that must be equal on all nodes. A peer with other values is refused, with a message that names them. */
+    Map<String, String> facts() {
+        Map<String, String> facts = new TreeMap<>();
+        if (config.leaseStore() != null) {
+            facts.put("register", config.leaseStore().settings().name());
+        } else {
+            facts.put("voters", ElectionConfig.numbers(config.roster().voters()));
+        }
+        facts.put("safety", ElectionEvent.word(config.safety()));
+        facts.put("algorithm", ElectionEvent.word(config.algorithm()));
+        if (config.safety() == Safety.LEASED) {
+            facts.put("lease", Durations.text(config.lease()));
+            facts.put("clock drift", config.driftPpm() + " ppm");
+        }
+        return facts;
+    }
+
+    Optional<CredentialSource> credentials() {
+        if (config.security() instanceof Security.SharedKey it) {
+            return Optional.of(new SharedKeyFile(it.file()));
+        } else if (config.security() instanceof Security.Certificates it) {
+            return Optional.of(new TlsFiles(it.certificate(), it.key(), it.password(), it.authority()));
+        } else {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Returns what this node tells the others: its role, its priority and the address of its application.
+     *
+     * @param service null for none
+     */
+    String profile(@Nullable Service service) {
+        Roster.Member own = config.roster().member(config.self());
+        return own.role().name() + " " + own.priority() + (service == null ? "" : " " + service.text());
+    }
+
+    /** Reads the {@link #profile} of a peer. */
+    static Roster.Member member(NodeId peer, String profile) {
+        String[] words = profile.split(" ", -1);
+        return new Roster.Member(peer, Roster.Role.valueOf(words[0]), Integer.parseInt(words[1]));
+    }
+}

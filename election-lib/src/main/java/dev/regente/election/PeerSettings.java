@@ -1,0 +1,96 @@
+package dev.regente.election;
+
+import static dev.regente.election.ElectionConfig.check;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.tcp.Address;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The nodes that a builder was given, in their order. Parses the text of {@link ElectionBuilder#peers(String)}. */
+final class PeerSettings {
+    private static final int MAX_NODES = 64;
+
+    private record Member(String address, Roster.Role role, int priority) {}
+
+    private final Map<Integer, Member> members = new LinkedHashMap<>();
+
+    void parse(String list) {
+        for (String entry : list.split(",", -1)) {
+            int equals = entry.indexOf('=');
+            String number = equals < 0 ? "" : entry.substring(0, equals).strip();
+            if (!number.matches("[1-9][0-9]{0,8}")) {
+                throw new IllegalArgumentException("'" + entry.strip()
+                        + "' is not a peer like 1=127.0.0.1:7101 (several are separated by commas)");
+            }
+            String place = entry.substring(equals + 1).strip();
+            if (place.contains("://")) {
+                // throws, with a message that names the mistake
+                Address.parse(place);
+            }
+            String[] parts = place.split("/", -1);
+            Role memberRole = Role.VOTER;
+            int memberPriority = 0;
+            for (int i = 1; i < parts.length; i++) {
+                if (parts[i].startsWith("priority=")) {
+                    memberPriority = parsePriority(parts[i].substring("priority=".length()), entry);
+                } else {
+                    memberRole = Role.parse(parts[i]);
+                }
+            }
+            add(Integer.parseInt(number), parts[0], memberRole, memberPriority);
+        }
+    }
+
+    private static int parsePriority(String text, String entry) {
+        if (text.equals("never")) {
+            return ElectionConfig.NEVER;
+        }
+        try {
+            return Integer.parseInt(text);
+        } catch (NumberFormatException e) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' in '" + entry.strip() + "' is not a priority: that is a whole number, or never");
+        }
+    }
+
+    void add(int id, String address, Role role, int priority) {
+        Address.parse(address);
+        check(
+                members.put(id, new Member(address, role.toRosterRole(), priority)) == null,
+                "node " + id + " is listed twice");
+        check(members.size() <= MAX_NODES, "more than " + MAX_NODES + " nodes");
+    }
+
+    boolean isEmpty() {
+        return members.isEmpty();
+    }
+
+    int firstNumber() {
+        return members.isEmpty() ? 1 : members.keySet().iterator().next();
+    }
+
+    /** Returns the members as node {@code self} sees them: its own role and priority replace the listed ones, unless they are null. */
+    Roster roster(int self, Roster.@Nullable Role role, @Nullable Integer priority) {
+        check(!isEmpty(), "no peers are given: peers(\"1=10.0.0.1:7101,2=...\") lists all nodes, this one included");
+        check(
+                members.containsKey(self),
+                "node " + self + " is not among the peers " + members.keySet() + ": list this node too");
+        List<Roster.Member> all = new ArrayList<>();
+        members.forEach((id, member) -> all.add(ElectionConfig.ranked(
+                NodeId.of(id),
+                id == self && role != null ? role : member.role(),
+                id == self && priority != null ? priority : member.priority())));
+        return new Roster(all);
+    }
+
+    Map<NodeId, String> addresses() {
+        Map<NodeId, String> addresses = new LinkedHashMap<>();
+        members.forEach((id, member) -> addresses.put(NodeId.of(id), member.address()));
+        return addresses;
+    }
+}

@@ -1,0 +1,70 @@
+package dev.regente.election;
+
+import dev.regente.election.runtime.KernelSetup;
+import dev.regente.election.storage.StorageException;
+import dev.regente.election.tcp.MeshConfig;
+import dev.regente.election.tcp.MeshException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** A node with one election, which has a channel and a record file of its own, and beside which attached kernels may run. */
+final class SingleElectionNode extends Node {
+    private final LocalElection election;
+
+    SingleElectionNode(LocalElection election, Consumer<BooleanSupplier> warmUp) {
+        super(election.config(), "election", warmUp);
+        this.election = election;
+    }
+
+    @Override
+    List<LocalElection> elections() {
+        return List.of(election);
+    }
+
+    /** An attached kernel cannot be created anew: the application must build another election, or exit. */
+    @Override
+    public boolean canRestart() {
+        return election.attachments.isEmpty();
+    }
+
+    @Override
+    void prepare(Generation next) throws StorageException, MeshException {
+        ElectionDriver driver = election.createDriver(
+                Attachment.ELECTION, next.config.self(), next.storage.records(ElectionDriver.TERM_STORE));
+        next.drivers.add(driver);
+        List<KernelSetup<?>> kernels = new ArrayList<>();
+        for (Attachment<?> attachment : election.attachments) {
+            kernels.add(attachment.open(next.storage, election.state, driver::requestNow));
+        }
+        // last, so that the attached kernels are ready for the first event of the election
+        kernels.add(driver.setup);
+        MeshConfig network = new NetworkSettings(next.config)
+                .mesh(
+                        next.storage.identity(),
+                        election.attachments.isEmpty(),
+                        Map.of(),
+                        election.state.callbacks.service);
+        next.listen(network, kernels, null);
+    }
+
+    @Override
+    void run(Generation next) {
+        ElectionDriver driver = next.drivers.get(0);
+        next.bind(
+                election,
+                driver,
+                next.loop.host(driver.setup),
+                next.config.self().toString());
+        driver.acceptMemberChanges();
+        next.loop.start(driver::started);
+    }
+
+    /** The election takes its node along. */
+    @Override
+    void close(LocalElection only) {
+        close();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.regente.election.lease.runtime;
+
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.EventLoop;
+import dev.regente.election.tcp.Address;
+import dev.regente.election.tcp.MeshConfig;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The lease store of a node, as its event loop uses it. The defaults describe a node whose leaders a majority confirms. */
+public interface StoreLink {
+    /** The link of a node without a lease store. */
+    StoreLink NONE = new StoreLink() {};
+
+    /** Returns this network with the key of the candidates, if the store keeps one. */
+    default MeshConfig secure(MeshConfig network) {
+        return network;
+    }
+
+    /** Whether this node listens, and connects to the others. */
+    default boolean hasPort() {
+        return true;
+    }
+
+    /**
+     * Begins to use the store, once the port is open.
+     *
+     * @param ownAddress returns where this node listens for the other candidates; may block
+     * @param onCandidates gets the addresses of the other candidates, on the loop
+     */
+    default void start(EventLoop loop, Supplier<Address> ownAddress, Consumer<Map<NodeId, Address>> onCandidates) {}
+
+    /** Queues the message of an election's kernel, to which the store is a participant like a peer. The answer arrives on the loop. */
+    default void send(String election, byte[] message, Consumer<byte[]> onAnswer) {
+        throw new IllegalStateException("this node has no lease store");
+    }
+
+    /** Says for how long the store has not answered, or has failed and why, or that it is too slow for the lease; null if it works. Thread-safe. */
+    default @Nullable String problem() {
+        return null;
+    }
+
+    /** Says why a lease has ended that was not renewed; null without a store. Thread-safe. */
+    default @Nullable String whyNotRenewed() {
+        return null;
+    }
+
+    /**
+     * Adds to the explanation of an election what is wrong with the store, and why this node only follows. Thread-safe.
+     *
+     * @param isAlone whether there are other candidates, and none of them is connected
+     */
+    default Explanation explain(Explanation state, String election, boolean isAlone) {
+        return state;
+    }
+
+    /** Ends the use of the store after all queued requests. */
+    default void stop() {}
+
+    /** Ends the use of the store after the present request, and drops the queued ones. May be called more than once. */
+    default void abandon() {}
+
+    /** Waits for the end. Returns false if a request is still under way after {@code millis}. */
+    default boolean awaitStop(long millis) throws InterruptedException {
+        return true;
+    }
+
+    /** Removes a node that was never started from the list of candidates. Blocks. */
+    default void leave() {}
+}
