@@ -1,5 +1,6 @@
 package dev.regente.election.confirmation;
 
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 import dev.regente.election.protocol.Configuration;
@@ -83,7 +84,7 @@ final class Admission {
     }
 
     /** Whether this disk returned from an older copy, and was not admitted since. */
-    private boolean isReturned() {
+    boolean isReturned() {
         return voter.record().disk().returned();
     }
 
@@ -151,7 +152,7 @@ final class Admission {
             requestReplacement();
         }
         if (isReturned()) {
-            node.explain("mute", "reason", whyMute());
+            node.explain(Explanation.NON_VOTING, "reason", whyMute());
             replaceIfAccepted();
         }
         admitIfKnown();
@@ -231,7 +232,7 @@ final class Admission {
             }
             admitIfKnown();
         } else if (knowAnotherDisk.add(from)) {
-            node.explain("mute", "reason", whyMute());
+            node.explain(Explanation.NON_VOTING, "reason", whyMute());
             if (node.settings().keepsNothing() && greeting.knownIdentity() < 0) {
                 // the peer knows an earlier process of this node, which kept nothing: no disk was lost
                 replace(false);
@@ -270,7 +271,7 @@ final class Admission {
         }
         if (!isNonVoting()) {
             if (!node.started()) {
-                node.explain("nothing-to-replace");
+                node.explain(Explanation.NOTHING_TO_REPLACE);
             }
             node.publish(
                     new ElectionNotice.ReplaceEnded(false, "this disk has a record of its own: nothing to replace"));
@@ -367,68 +368,13 @@ final class Admission {
                 && (node.settings().keepsNothing() || accepted.size() + node.quorum() > voters);
     }
 
-    // ------------------------------------------------------------------ replacing, the other voters' side
-
-    /** Handles the request of a new disk to replace the one known under the sender's id. */
-    void handleReplaceRequest(NodeId from, int boot, long identity) {
-        Long known = peers.identity(from);
-        boolean isNewDisk = known == null || known != identity;
-        String why = null;
-        if (known != null && isNewDisk && peers.hasRecentMessage(from)) {
-            why = "the old disk still speaks";
-        } else if (!admitted() && !isReturned()) {
-            why = "is new itself";
-            handleLostDisk(from, isNewDisk, identity);
-        }
-        if (why != null) {
-            node.explain("refused-replace", "from", from, "reason", why);
-            node.send(from, new ReplaceRefused(boot, why));
-            return;
-        }
-        if (isNewDisk) {
-            node.explain("replaced", "node", from);
-            replacePeer(from, identity);
-        } else if (boot >= TermRecord.Disk.LEAP) {
-            handleReturnedDisk(from, boot);
-        }
-        long lease = voter.record().leaseNanos();
-        // a record that returned from a copy lacks the newest votes, but they are not that many terms higher
-        long promised = voter.promisedTerm() + (isReturned() ? TermRecord.Disk.LEAP : 0);
-        outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
-    }
-
-    /** Handles the request of a known disk that returned from an older copy. Only such a disk has so many boots. */
-    private void handleReturnedDisk(NodeId from, int boot) {
-        if (peers.returned(from, boot)) {
-            node.publish(new ElectionNotice.DiskReturned(from));
-        }
-        listener.votesForgotten(from);
-    }
-
-    /** Handles a vote that a peer has given to this node and does not know any more. */
-    void handleForgottenVote(NodeId from, int boot, long term) {
-        if (node.enforces(Rule.PEERS_REMEMBER)) {
-            node.explain("returned-disk", "of", from, "hadPromised", term);
-            peers.addForgetful(from);
-            listener.votesForgotten(from);
-            tellReturned(from, boot);
-        }
-    }
-
-    /** Tells a peer that its disk returned from an older copy. If its message was only late, it ignores this. */
-    void tellReturned(NodeId peer, int boot) {
-        if (node.enforces(Rule.PEERS_REMEMBER) && node.otherVoters().contains(peer)) {
-            node.send(peer, new ReplaceRefused(boot, ReplaceRefused.RETURNED));
-        }
-    }
-
-    private void replacePeer(NodeId peer, long identity) {
+    void replacePeer(NodeId peer, long identity) {
         peers.replace(peer, identity);
         listener.diskReplaced(peer);
     }
 
     /** Handles the request of a node whose disk was lost as well. This node is new, so it has not relied on the old disk. */
-    private void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
+    void handleLostDisk(NodeId from, boolean isNewDisk, long identity) {
         if (isNewDisk) {
             replacePeer(from, identity);
         }

@@ -60,12 +60,14 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         voter = new Voter(node, outbox);
         peers = new Peers(node, voter, outbox);
         follower = new Follower(node);
-        admission = new Admission(node, voter, outbox, peers, follower, new AdmissionListener());
+        Admission.Listener listener = new AdmissionListener();
+        admission = new Admission(node, voter, outbox, peers, follower, listener);
+        PeerDisks disks = new PeerDisks(node, voter, outbox, peers, admission, listener);
         eligibility = new CandidateCheck(node, voter, admission);
         roles = new RoleChanges(node, voter, peers, follower, eligibility, algorithm);
         transfers = new LeadershipTransfers(node, voter, peers, roles);
         historyCheck = new MembershipHistoryCheck(node, voter, peers, roles);
-        messages = new PeerMessages(node, voter, peers, admission, roles, transfers, historyCheck);
+        messages = new PeerMessages(node, voter, peers, admission, disks, roles, transfers, historyCheck);
     }
 
     private final class AdmissionListener implements Admission.Listener {
@@ -185,7 +187,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
     /** Explains which node leads, or why none does, as this node sees it. */
     public Explanation explainState(long nowNanos) {
         if (voter.hasWriteFailed()) {
-            return Explanation.of("halted", "storage", "failed");
+            return Explanation.of(Explanation.HALTED, "storage", "failed");
         }
         if (roles.members.isRemoved() && !historyCheck.isStale()) {
             return Explanation.of("no-member-any-more", "voters", node.roster().voters());
@@ -198,8 +200,8 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         if (mute != null) {
             NodeId known = follower.knownLeader();
             return known == null
-                    ? Explanation.of("no-leader", "mute", mute)
-                    : Explanation.of("follows", "mute", mute, "leader", known, "term", follower.term());
+                    ? Explanation.of(Explanation.NO_LEADER, Explanation.NON_VOTING, mute)
+                    : Explanation.of("follows", Explanation.NON_VOTING, mute, "leader", known, "term", follower.term());
         }
         String why = eligibility.whyIneligible();
         Leader leader = roles.leader;
@@ -215,18 +217,19 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             return why == null ? follows : follows.with("mayNotLead", why);
         }
         if (leader.isAwaitingAcks()) {
-            return Explanation.of("no-leader", "won", leader.leadTerm(), "waitingFor", "acknowledgements");
+            return Explanation.of(Explanation.NO_LEADER, "won", leader.leadTerm(), "waitingFor", "acknowledgements");
         }
         Candidate candidate = roles.candidate;
         if (candidate.isCampaigning()) {
-            return Explanation.of("no-leader", "campaign", candidate.term(), "granted", candidate.grantedBy())
+            return Explanation.of(Explanation.NO_LEADER, "campaign", candidate.term(), "granted", candidate.grantedBy())
                     .with("needed", node.quorum());
         }
         if (follower.isInStartGrace()) {
-            return Explanation.of("no-leader", "heard", follower.nodesWithoutLeader(), "linked", node.connectedPeers());
+            return Explanation.of(
+                    Explanation.NO_LEADER, "heard", follower.nodesWithoutLeader(), "linked", node.connectedPeers());
         }
         Explanation because = why == null ? roles.nominator.explain() : Explanation.of("cannot-stand", "reason", why);
-        return Explanation.of("no-leader", "because", because, "linked", node.connectedPeers());
+        return Explanation.of(Explanation.NO_LEADER, "because", because, "linked", node.connectedPeers());
     }
 
     // ------------------------------------------------------------------ events

@@ -31,6 +31,7 @@ final class PeerMessages {
     private final Voter voter;
     private final Peers peers;
     private final Admission admission;
+    private final PeerDisks disks;
     private final RoleChanges roles;
     private final LeadershipTransfers transfers;
     private final MembershipHistoryCheck historyCheck;
@@ -40,6 +41,7 @@ final class PeerMessages {
             Voter voter,
             Peers peers,
             Admission admission,
+            PeerDisks disks,
             RoleChanges roles,
             LeadershipTransfers transfers,
             MembershipHistoryCheck historyCheck) {
@@ -47,6 +49,7 @@ final class PeerMessages {
         this.voter = voter;
         this.peers = peers;
         this.admission = admission;
+        this.disks = disks;
         this.roles = roles;
         this.transfers = transfers;
         this.historyCheck = historyCheck;
@@ -75,7 +78,7 @@ final class PeerMessages {
             return;
         }
         if (body instanceof ReplaceRequest) {
-            admission.handleReplaceRequest(from, message.boot(), message.identity());
+            disks.handleReplaceRequest(from, message.boot(), message.identity());
             return;
         }
         if (body instanceof ReplaceAccepted accepted) {
@@ -84,7 +87,7 @@ final class PeerMessages {
         boolean isNewBoot = message.boot() > peers.boot(from);
         if (!peers.acceptSender(from, message)) {
             if (body instanceof Greeting && peers.isOfEarlierBoot(from, message)) {
-                admission.tellReturned(from, message.boot());
+                disks.tellReturned(from, message.boot());
             } else if (body instanceof Greeting greeting && greeting.asks()) {
                 // another disk under a known id: the answer tells it why its messages are ignored
                 admission.answerGreeting(from);
@@ -96,7 +99,7 @@ final class PeerMessages {
         if (body instanceof Greeting greeting) {
             // only the first greeting of a boot: a later one may have been overtaken by a vote
             if (isNewBoot && greeting.promisedTerm() < roles.termPromisedBy(from)) {
-                admission.handleForgottenVote(from, message.boot(), roles.termPromisedBy(from));
+                disks.handleForgottenVote(from, message.boot(), roles.termPromisedBy(from));
             }
             handleGreeting(from, greeting, isNewBoot);
         } else if (!(body instanceof VoterAnswer answer) || answer.toBoot() == node.boot()) {

@@ -40,14 +40,14 @@ public final class FileBytes {
         return (int) crc.getValue();
     }
 
-    /** Closes a file, unless it is null, and only logs a failure. */
+    /** Closes a file or a socket, unless it is null, and only logs a failure. */
     public static void close(Closeable file) {
         try {
             if (file != null) {
                 file.close();
             }
         } catch (IOException e) {
-            LOG.debug("closing a file", e);
+            LOG.debug("closing a file or a socket", e);
         }
     }
 }

@@ -148,11 +148,7 @@ public final class NodeLoop {
 
     /** Opens the port, and may block. {@link #start} or {@link #abandon} must follow. */
     public void listen() throws MeshException {
-        if (node.store.hasPort()) {
-            node.mesh.open();
-        } else {
-            node.mesh.openWithoutPort();
-        }
+        node.mesh.open(node.store.hasPort());
     }
 
     /**

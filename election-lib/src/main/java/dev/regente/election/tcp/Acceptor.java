@@ -1,16 +1,22 @@
 package dev.regente.election.tcp;
 
+import dev.regente.election.files.FileBytes;
+import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
+import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.StandardSocketOptions;
+import java.net.UnknownHostException;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Accepts connections. A connection is half-open until the caller has sent the greeting of a peer. The number of half-open
@@ -30,6 +36,7 @@ final class Acceptor {
      */
     private static final int BACKLOG = 512;
 
+    private static final Log LOG = Log.of(Mesh.class);
     private static final long PAUSE_NANOS = 100_000_000L;
 
     private final Mesh mesh;
@@ -44,8 +51,19 @@ final class Acceptor {
         this.retry = mesh.loop.timer(this::listen);
     }
 
-    /** Listens on {@code local}, the resolved {@code name}. */
-    void open(Address name, InetAddress local) throws MeshException {
+    /** Opens the port. Blocks while the name of this node is resolved. */
+    void open() throws MeshException {
+        Address name = mesh.config.bind();
+        InetAddress local = localAddress(mesh.config);
+        if (local.isLoopbackAddress() && !name.isLoopback()) {
+            LOG.warn(
+                    "{}: the name {} stands for {} on this machine, so that no other machine can connect: choose where to"
+                            + " listen with --bind (bind() in code), such as 0.0.0.0:{}",
+                    mesh.config.self(),
+                    name.host(),
+                    local.getHostAddress(),
+                    name.port());
+        }
         try {
             server = ServerSocketChannel.open();
             server.configureBlocking(false);
@@ -59,7 +77,35 @@ final class Acceptor {
         }
     }
 
-    static MeshException cannotListen(Address name, IOException e) {
+    /** Checks the addresses, and that the port can be opened. It is free again on return. */
+    static void checkPort(MeshConfig config) throws MeshException {
+        InetAddress local = localAddress(config);
+        try (ServerSocket probe = new ServerSocket()) {
+            probe.bind(new InetSocketAddress(local, config.bind().port()));
+        } catch (IOException e) {
+            throw cannotListen(config.bind(), e);
+        }
+    }
+
+    /** Resolves the address at which the node listens, and checks that no plaintext would leave this machine. */
+    private static InetAddress localAddress(MeshConfig config) throws MeshException {
+        Address bind = config.bind();
+        try {
+            InetAddress local = bind.resolve()[0];
+            config.checkAddress(config.self(), bind, local);
+            for (Map.Entry<NodeId, Address> peer : config.peers().entrySet()) {
+                if (peer.getValue().isLiteral()) {
+                    config.checkAddress(
+                            peer.getKey(), peer.getValue(), peer.getValue().resolve()[0]);
+                }
+            }
+            return local;
+        } catch (UnknownHostException e) {
+            throw new MeshException("the name of " + bind + " is unknown: give an address of this machine", e);
+        }
+    }
+
+    private static MeshException cannotListen(Address name, IOException e) {
         return new MeshException(
                 e instanceof BindException
                         ? "cannot listen on " + name + " (" + e.getMessage()
@@ -91,7 +137,7 @@ final class Acceptor {
     void close() {
         paused = true;
         retry.stop();
-        Mesh.closeQuietly(server);
+        FileBytes.close(server);
     }
 
     private void listen() {
@@ -127,7 +173,7 @@ final class Acceptor {
             mesh.add(new Link(mesh, channel, null));
         } catch (IOException e) {
             // most likely the caller has closed the connection already
-            Mesh.closeQuietly(channel);
+            FileBytes.close(channel);
         }
     }
 

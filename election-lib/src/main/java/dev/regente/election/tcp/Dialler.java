@@ -1,5 +1,6 @@
 package dev.regente.election.tcp;
 
+import dev.regente.election.files.FileBytes;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -117,10 +118,10 @@ final class Dialler {
                 link.connected();
             }
         } catch (UnsupportedAddressTypeException e) {
-            Mesh.closeQuietly(channel);
+            FileBytes.close(channel);
             retryLater(peer, target.getHostAddress() + " is an IPv6 address, and this JVM has no IPv6");
         } catch (IOException | UnresolvedAddressException e) {
-            Mesh.closeQuietly(channel);
+            FileBytes.close(channel);
             retryLater(peer, e instanceof ConnectException ? "connection refused" : String.valueOf(e.getMessage()));
         }
     }

@@ -1,5 +1,6 @@
 package dev.regente.election.tcp;
 
+import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
@@ -314,7 +315,7 @@ final class Link implements EventLoop.Selected {
                     throw new MalformedMessage("a second greeting");
                 }
                 hello = Hello.decode(reader);
-                mesh.handleHello(this, hello);
+                mesh.handshakes.handleHello(this, hello);
             }
             case Control.QUESTION -> {
                 if (isUnproven()) {
@@ -323,7 +324,7 @@ final class Link implements EventLoop.Selected {
                 if (state != State.GREETING || dialled) {
                     throw new MalformedMessage("a question out of turn");
                 }
-                mesh.answer(this, reader.text(Control.MAX_REASON), reader.text(Control.MAX_ANSWER));
+                mesh.handshakes.answer(this, reader.text(Control.MAX_REASON), reader.text(Control.MAX_ANSWER));
             }
             case Control.ANSWER -> {
                 if (mesh.listener.question() == null) {
@@ -331,7 +332,7 @@ final class Link implements EventLoop.Selected {
                 }
                 mesh.listener.answered(reader.text(Control.MAX_ANSWER));
             }
-            case Control.REFUSED -> mesh.handleRefusal(this, reader.text(Control.MAX_REASON));
+            case Control.REFUSED -> mesh.handshakes.handleRefusal(this, reader.text(Control.MAX_REASON));
             case Control.PROBE -> {
                 if (state != State.UP) {
                     throw new MalformedMessage("a probe before its greeting");
@@ -346,7 +347,7 @@ final class Link implements EventLoop.Selected {
     /** Refuses somebody who speaks before having proven the key. Returns whether it did. */
     private boolean isUnproven() {
         if (state == State.PROVING) {
-            mesh.refuse(
+            mesh.handshakes.refuse(
                     this,
                     null,
                     mesh.config.self() + " wants a proof of the shared key, and it gave none:"
@@ -456,6 +457,6 @@ final class Link implements EventLoop.Selected {
         state = State.CLOSED;
         deadline.stop();
         key.cancel();
-        Mesh.closeQuietly(channel);
+        FileBytes.close(channel);
     }
 }

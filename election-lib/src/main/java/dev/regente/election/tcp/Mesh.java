@@ -3,19 +3,11 @@ package dev.regente.election.tcp;
 import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
-import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.Credentials;
-import dev.regente.election.wire.Control;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
-import java.io.Closeable;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
-import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -40,7 +32,6 @@ public final class Mesh {
     /** The link state of a peer that is connected, and whose votes count. */
     public static final String CONNECTED = "connected";
 
-    private static final Log LOG = Log.of(Mesh.class);
     private static final int MAX_SILENT_TICKS = 10;
 
     /** The result of a comparison of a peer's disk with the known one. */
@@ -99,6 +90,7 @@ public final class Mesh {
     final Greeting greeting;
     final Warnings warnings;
     final Keyring keyring;
+    final Handshakes handshakes;
     private final Dialler dialler;
     private final Acceptor acceptor;
     private final PeerList peers;
@@ -122,39 +114,22 @@ public final class Mesh {
         this.acceptor = new Acceptor(this);
         this.ticker = loop.timer(this::tick);
         this.peers = new PeerList(this);
+        this.handshakes = new Handshakes(this, peers);
     }
 
     /**
-     * Reads the keys or certificates and opens the port. Blocks while the name of this node is resolved.
+     * Reads the keys or certificates, and opens the port if this node accepts connections. Blocks while the name of this node is resolved.
      *
      * @throws MeshException if the port is in use, a key cannot be used, or plaintext would leave this machine without permission
      */
-    public void open() throws MeshException {
-        Address bind = config.bind();
+    public void open(boolean accepts) throws MeshException {
         try {
             keyring.load();
-            InetAddress local = localAddress(config);
-            if (local.isLoopbackAddress() && !bind.isLoopback()) {
-                LOG.warn(
-                        "{}: the name {} stands for {} on this machine, so that no other machine can connect: choose where to"
-                                + " listen with --bind (bind() in code), such as 0.0.0.0:{}",
-                        config.self(),
-                        bind.host(),
-                        local.getHostAddress(),
-                        bind.port());
-            }
-            acceptor.open(bind, local);
         } catch (CredentialException e) {
             throw new MeshException(e.getMessage(), e);
         }
-    }
-
-    /** Takes the place of {@link #open} for a node that accepts no connections. */
-    public void openWithoutPort() throws MeshException {
-        try {
-            keyring.load();
-        } catch (CredentialException e) {
-            throw new MeshException(e.getMessage(), e);
+        if (accepts) {
+            acceptor.open();
         }
     }
 
@@ -164,37 +139,14 @@ public final class Mesh {
      * @throws MeshException as {@link #open}
      */
     public static void check(MeshConfig config) throws MeshException {
-        try (ServerSocket probe = new ServerSocket()) {
+        try {
             if (config.credentials().isPresent()) {
                 config.credentials().get().load(config.cluster(), config.self());
             }
-            InetAddress local = localAddress(config);
-            try {
-                probe.bind(new InetSocketAddress(local, config.bind().port()));
-            } catch (IOException e) {
-                throw Acceptor.cannotListen(config.bind(), e);
-            }
-        } catch (CredentialException | IOException e) {
+        } catch (CredentialException e) {
             throw new MeshException(e.getMessage(), e);
         }
-    }
-
-    /** Resolves the address at which the node listens, and checks that no plaintext would leave this machine. */
-    private static InetAddress localAddress(MeshConfig config) throws MeshException {
-        Address bind = config.bind();
-        try {
-            InetAddress local = bind.resolve()[0];
-            config.checkAddress(config.self(), bind, local);
-            for (Map.Entry<NodeId, Address> peer : config.peers().entrySet()) {
-                if (peer.getValue().isLiteral()) {
-                    config.checkAddress(
-                            peer.getKey(), peer.getValue(), peer.getValue().resolve()[0]);
-                }
-            }
-            return local;
-        } catch (UnknownHostException e) {
-            throw new MeshException("the name of " + bind + " is unknown: give an address of this machine", e);
-        }
+        Acceptor.checkPort(config);
     }
 
     /** Sets the receiver of a channel. Call it before the start; messages on a channel without a receiver are dropped. */
@@ -288,21 +240,6 @@ public final class Mesh {
                 .toList();
     }
 
-    /** Answers a question to a node of this cluster, and closes the connection. */
-    void answer(Link link, String cluster, String question) {
-        String refusal = greeting.refusalOfCluster(cluster);
-        if (refusal != null) {
-            refuse(link, AdminRequest.ASKER, refusal);
-            return;
-        }
-        Set<NodeId> certified = link.authentication().tls() == null
-                ? Set.of()
-                : link.authentication().provenNodes();
-        String host = link.remote().replaceAll("^/|:[0-9]+$", "");
-        link.send(Frames.CONTROL, Control.answer(listener.asked(question, new AdminRequest.Asker(certified, host))));
-        link.closeGracefully();
-    }
-
     /** Sends a message on a channel, numbered from 1. Returns false if the message was dropped. */
     public boolean send(NodeId to, int channel, byte[] payload) {
         Peer peer = peers.find(to);
@@ -345,7 +282,7 @@ public final class Mesh {
         return disk(peer.link.hello()) == Disk.UNKNOWN ? "connected with an unknown disk" : CONNECTED;
     }
 
-    private Disk disk(Hello hello) {
+    Disk disk(Hello hello) {
         return listener.disk(hello.from(), hello.identity());
     }
 
@@ -411,6 +348,10 @@ public final class Mesh {
         return peers.all();
     }
 
+    boolean isClosing() {
+        return closing;
+    }
+
     Dialler dialler() {
         return dialler;
     }
@@ -421,125 +362,6 @@ public final class Mesh {
 
     void add(Link link) {
         links.add(link);
-    }
-
-    void handleHello(Link link, Hello hello) {
-        if (!link.dialled() && peers.isCalledByThisNode(hello)) {
-            // both have just found each other: one connection is enough
-            closeLink(link, "this node is connecting to it already");
-            return;
-        }
-        boolean mayBeUnknown = peers.isChanging() || Greeting.hasChangedMembers(hello);
-        String refusal = greeting.refusal(hello, link.dialled() ? link.peer() : null, mayBeUnknown);
-        if (refusal == null
-                && link.authentication().provenNodes() != null
-                && !link.authentication().provenNodes().contains(hello.from())) {
-            refusal = "it has proven to be one of " + link.authentication().provenNodes() + " and calls itself "
-                    + hello.from();
-        }
-        if (refusal == null && !link.dialled()) {
-            refusal = refusalOfCaller(hello, mayBeUnknown);
-        }
-        if (refusal != null) {
-            refuse(link, hello.from(), refusal);
-            return;
-        }
-        Peer peer = peers.find(hello.from());
-        if (!link.dialled()) {
-            link.send(Frames.CONTROL, Control.hello(greeting.create(peer.id)));
-        }
-        if (peer.link != null) {
-            Link old = peer.link;
-            if (old.hello().identity() != hello.identity()) {
-                closeUnknownDisk(peer, old);
-            } else {
-                if (old.hello().session() != hello.session()) {
-                    peer.rememberEnded(old.hello().session());
-                }
-                closeLink(old, "replaced by a new connection");
-            }
-            if (closing) {
-                // the listener has stopped the node: this connection is closing already
-                return;
-            }
-        }
-        link.established();
-        peer.connected(link);
-        if (disk(hello) == Disk.UNKNOWN) {
-            warnings.warn(
-                    peer.id,
-                    peer.id + " has connected with another disk than the one known here as " + peer.id
-                            + ", and has no vote: if the known disk is lost for good, run node replace on " + peer.id
-                            + "; if it is not, the two nodes belong to different clusters");
-        }
-        listener.linkUp(peer.id, hello.profile());
-    }
-
-    /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
-    private void closeUnknownDisk(Peer peer, Link unknown) {
-        String reason = anotherIsConnected(peer.id);
-        warnOfRefusal(unknown, peer.id, reason);
-        unknown.send(Frames.CONTROL, Control.refused(reason));
-        unknown.closeGracefully();
-        peer.link = null;
-        listener.linkDown(peer.id);
-    }
-
-    /** Returns why a caller is refused, or null. A second process with the id of a peer may have another data directory, or a copy of it. */
-    private String refusalOfCaller(Hello hello, boolean mayBeUnknown) {
-        Peer peer = peers.caller(hello.from(), mayBeUnknown);
-        if (peer == null) {
-            return "there are too many nodes";
-        }
-        if (peer.endedSessions.contains(hello.session())) {
-            return "another process uses the id and a copy of the data of " + hello.from() + ": stop one of them";
-        }
-        if (peer.link != null
-                && peer.link.hello().identity() != hello.identity()
-                && (disk(hello) != Disk.KNOWN || disk(peer.link.hello()) == Disk.KNOWN)) {
-            peer.link.probe(config.times().answerNanos());
-            return anotherIsConnected(hello.from());
-        }
-        return null;
-    }
-
-    private static String anotherIsConnected(NodeId id) {
-        return "another process is connected as " + id + ": two nodes must not have one id";
-    }
-
-    /**
-     * Sends a refusal and closes the connection.
-     *
-     * @param claimed the node that the other side claims to be; null if unknown
-     */
-    void refuse(Link link, NodeId claimed, String why) {
-        String reason = Warnings.printable(why);
-        Peer peer = peers.find(claimed);
-        warnOfRefusal(link, peer == null ? null : claimed, reason);
-        if (peer != null && peer.link == null) {
-            peer.problem = "refused: " + reason;
-        }
-        link.send(Frames.CONTROL, Control.refused(reason));
-        if (link.dialled()) {
-            endAttempt(link, "refused: " + reason);
-        }
-        link.closeGracefully();
-    }
-
-    private void warnOfRefusal(Link link, NodeId peer, String reason) {
-        // kept apart from the peer's own warnings, because a caller may only pretend to be that peer
-        String source =
-                peer == null ? Warnings.UNKNOWN_CALLERS : link.dialled() ? peer.toString() : "who calls itself " + peer;
-        warnings.warn(source, "refused a connection from " + (peer == null ? link.remote() : peer) + ": " + reason);
-    }
-
-    void handleRefusal(Link link, String reason) {
-        Peer peer = peers.find(link.peer());
-        if (peer != null && listener.question() == null && !reason.equals(peer.loggedRefusal)) {
-            peer.loggedRefusal = reason;
-            LOG.warn("{}: {} refused the connection: {}", config.self(), peer.id, Warnings.printable(reason));
-        }
-        closeLink(link, "it refused: " + Warnings.printable(reason));
     }
 
     void closeLink(Link link, String reason) {
@@ -556,21 +378,11 @@ public final class Mesh {
         runIfAllClosed();
     }
 
-    private void endAttempt(Link link, String reason) {
+    void endAttempt(Link link, String reason) {
         Peer peer = peers.find(link.peer());
         if (peer != null && peer.attempt == link) {
             peer.attempt = null;
             dialler.retryLater(peer, reason);
-        }
-    }
-
-    static void closeQuietly(Closeable socket) {
-        try {
-            if (socket != null) {
-                socket.close();
-            }
-        } catch (IOException e) {
-            LOG.debug("closing a socket", e);
         }
     }
 }

@@ -164,14 +164,14 @@ final class PeerAuthentication {
             }
             provenNodes = identity.peerNodes(tls.engine());
             if (link.dialled() && !provenNodes.contains(link.peer())) {
-                mesh.refuse(
+                mesh.handshakes.refuse(
                         link,
                         link.peer(),
                         "at the address of " + link.peer() + " is the certificate of " + provenNodes);
                 return;
             }
         } catch (HandshakeRefused e) {
-            mesh.refuse(link, link.peer(), e.getMessage());
+            mesh.handshakes.refuse(link, link.peer(), e.getMessage());
             return;
         }
         link.authenticated();
@@ -191,7 +191,7 @@ final class PeerAuthentication {
         link.setInterest(SelectionKey.OP_READ);
         if (TlsFailure.isNotTls(broken)) {
             // the other side does not use TLS, but may understand a refusal in plaintext
-            mesh.refuse(link, null, self() + " speaks TLS, and it does not: give certificates to all nodes");
+            mesh.handshakes.refuse(link, null, self() + " speaks TLS, and it does not: give certificates to all nodes");
             return;
         }
         // not closed at once: unread input would reset the connection, and the alert would be lost
@@ -206,7 +206,7 @@ final class PeerAuthentication {
     /** Handles a message of the handshake. */
     void handleHandshake(byte[] payload) throws MalformedMessage {
         if (!isRequired() && link.state() == Link.State.GREETING) {
-            mesh.refuse(
+            mesh.handshakes.refuse(
                     link,
                     null,
                     "it wants a proof of a shared key, and " + self() + " has no key: give one key file to all nodes");
@@ -221,7 +221,7 @@ final class PeerAuthentication {
                 link.send(Frames.CONTROL, answer);
             }
         } catch (HandshakeRefused e) {
-            mesh.refuse(link, handshake.peer(), e.getMessage());
+            mesh.handshakes.refuse(link, handshake.peer(), e.getMessage());
             return;
         }
         if (handshake.isDone()) {

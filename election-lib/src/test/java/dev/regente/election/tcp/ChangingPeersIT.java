@@ -68,7 +68,7 @@ class ChangingPeersIT {
                     Optional.ofNullable(itsKey),
                     MeshConfig.Times.DEFAULT);
             mesh = new Mesh(loop, config, new SplittableRandom(1), this);
-            mesh.open();
+            mesh.open(true);
             loop.start();
             run(mesh::start);
             nodes.add(this);

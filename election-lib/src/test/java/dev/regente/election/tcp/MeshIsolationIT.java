@@ -52,7 +52,7 @@ class MeshIsolationIT {
                 Optional.empty(),
                 MeshConfig.Times.DEFAULT);
         mesh = new Mesh(loop, config, new SplittableRandom(1), new IgnoringListener());
-        mesh.open();
+        mesh.open(true);
         loop.start();
     }
 

@@ -1,5 +1,7 @@
 package dev.regente.sales.server;
 
+import static dev.regente.sales.server.HttpOptions.rejectIf;
+
 import dev.regente.election.Algorithm;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
@@ -12,12 +14,8 @@ import dev.regente.election.picocli.MemberOptions;
 import dev.regente.election.picocli.PreemptionConverter;
 import dev.regente.election.picocli.SecurityOptions;
 import dev.regente.election.picocli.TimingOptions;
-import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.http.AccountRules;
-import dev.regente.sales.http.AddressRange;
 import dev.regente.sales.http.HttpSettings;
-import dev.regente.sales.http.Rate;
-import dev.regente.sales.http.RequestLimits;
 import dev.regente.sales.log.ReplicatedLog;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -29,7 +27,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
@@ -55,88 +52,8 @@ public final class NodeSettings {
             description = "Where to listen for the other nodes, if not at this node's address in --peers.")
     private String bind;
 
-    @Option(
-            names = "--http",
-            paramLabel = "HOST:PORT",
-            converter = HttpAddress.class,
-            description = "Where this node answers HTTP, or HTTPS with --https-cert.")
-    HostPort http;
-
-    @Option(
-            names = "--advertise",
-            paramLabel = "URL",
-            description = "Where callers reach this node, if that is not --http.")
-    private URI advertised;
-
-    @Option(
-            names = "--https-cert",
-            paramLabel = "FILE",
-            description = {
-                "The certificate with which this node answers HTTPS, in PEM, followed by the intermediate ones. It names the host of --advertise or --http. With --https-password a PKCS #12 file with",
-                "the key in it. Read again when it changes."
-            })
-    private Path httpsCert;
-
-    @Option(names = "--https-key", paramLabel = "FILE", description = "The private key of --https-cert, in PEM.")
-    private Path httpsKey;
-
-    @Option(
-            names = "--https-password",
-            paramLabel = "FILE",
-            description = "The file with the password of --https-cert, if that is PKCS #12.")
-    private Path httpsPassword;
-
-    @Option(
-            names = "--https-ca",
-            paramLabel = "FILE",
-            description = {
-                "The certificates of the authorities of all nodes' --https-cert, in PEM, for what nodes forward to",
-                "each other; without it those that Java trusts. Without --https-cert, those of the proxies that end TLS."
-            })
-    private Path httpsCa;
-
-    @Option(
-            names = "--limit-session",
-            paramLabel = "RATE",
-            defaultValue = "20000/s",
-            description = {
-                "Requests with one session, as 20/s or 300/m, with :BURST for how many at once (without it twice the",
-                "number); off for no limit. ${DEFAULT-VALUE} unless set."
-            })
-    private String limitSession;
-
-    @Option(
-            names = "--limit-address",
-            paramLabel = "RATE",
-            defaultValue = "500/s:2000",
-            description = "Requests without a session from one address; ${DEFAULT-VALUE} unless set.")
-    private String limitAddress;
-
-    @Option(
-            names = "--limit-login",
-            paramLabel = "RATE",
-            defaultValue = "20/s:200",
-            description = "Logins, new accounts and new passwords from one address; ${DEFAULT-VALUE} unless set.")
-    private String limitLogin;
-
-    @Option(
-            names = "--limit-accounts",
-            paramLabel = "RATE",
-            defaultValue = "5/m:30",
-            description = "New accounts from one address, unless a manager opens them; ${DEFAULT-VALUE} unless set.")
-    private String limitAccounts;
-
-    @Option(
-            names = "--proxies",
-            paramLabel = "LIST",
-            split = ",",
-            converter = Range.class,
-            description = {
-                "The addresses of proxies in front of this node, as 10.0.0.7,10.1.0.0/16. For limits, a client is then"
-                        + " the",
-                "last address in X-Forwarded-For that is no proxy's; without it all their clients share one limit."
-            })
-    private List<AddressRange> proxies = List.of();
+    @Mixin
+    HttpOptions http;
 
     @Option(
             names = "--registration",
@@ -294,28 +211,22 @@ public final class NodeSettings {
     void check() {
         required("--id", id);
         required("--peers", peers);
-        required("--http", http);
+        required("--http", http.address);
         required("--data", data);
-        rejectIf(
-                advertised == null && !http.isUrlHost(),
-                "--http " + http.host()
-                        + " has characters that the host of a URL cannot have, such as an underscore, so"
-                        + " nothing can be forwarded to this node: use letters, digits, dots and hyphens, or give such a"
-                        + " name with --advertise " + scheme() + "://HOST:PORT");
+        http.checkHostName();
         rejectIf(
                 store != null && !store.startsWith("jdbc:postgresql:"),
                 "--store is a URL like jdbc:postgresql://db.example/sales?user=sales");
         rejectIf(
                 safety == Safety.CLASSIC,
                 "--safety classic has no tokens, and without them two coordinators could both record sales");
-        boolean encrypted = tls().isPresent();
-        boolean insecure = security.insecure();
+        boolean encrypted = http.tls().isPresent();
         rejectIf(
-                demoControls && !isLocalOnly(),
+                demoControls && !http.isLocalOnly(),
                 "--demo-controls let anybody stop nodes: use them with --http on a loopback address only, and without"
                         + " an --advertise that leads other machines there");
         rejectIf(
-                demoData && !(isLocalOnly() && proxies.isEmpty()),
+                demoData && !(http.isLocalOnly() && http.proxies.isEmpty()),
                 "--demo-data creates a manager whose password is public: use it with --http on a loopback address only,"
                         + " without --proxies, and without an --advertise that leads other machines there; create a real manager with"
                         + " init-manager");
@@ -327,45 +238,11 @@ public final class NodeSettings {
                     "--demo-address and --demo-pages are for --demo-controls and begin with http://127.0.0.1:PORT, not "
                             + address);
         }
-        rejectIf(
-                !insecure && !encrypted && !http.isLoopback("--http"),
-                "--http " + http.host() + " can be reached from other machines and HTTP is"
-                        + " not encrypted: give a certificate with --https-cert, put a TLS proxy in front of a loopback"
-                        + " address, or accept it with --insecure");
-        rejectIf(
-                advertised == null && http.isWildcard(),
-                "--http " + http.host() + " is no address to call: say with --advertise " + scheme()
-                        + "://HOST:PORT where callers reach this node");
-        if (advertised != null) {
-            checkAdvertised(encrypted, insecure);
-        }
+        http.checkReach(encrypted, security.insecure());
         rejectIf(
                 sessionTtl.compareTo(Duration.ofMinutes(1)) < 0 || sessionTtl.compareTo(Duration.ofDays(30)) > 0,
                 "--session-ttl is 1m to 720h");
-        limits();
-    }
-
-    private void checkAdvertised(boolean encrypted, boolean insecure) {
-        boolean plain = "http".equalsIgnoreCase(advertised.getScheme());
-        rejectIf(
-                advertised.getHost() == null || !(plain || "https".equalsIgnoreCase(advertised.getScheme())),
-                "--advertise " + advertised + " is no address like " + scheme()
-                        + "://sales1.example:8101, whose host has" + " only letters, digits, dots and hyphens");
-        rejectIf(
-                plain && encrypted,
-                "--advertise " + advertised + " is http://, and this node answers HTTPS: write https://");
-        rejectIf(
-                plain && !insecure && !new HostPort(publicHost(), 0).isLoopback("--advertise"),
-                "--advertise " + advertised + " sends callers to another machine and HTTP is not encrypted: give a"
-                        + " certificate with --https-cert, advertise the https:// address of a TLS"
-                        + " proxy, or accept it with --insecure");
-    }
-
-    /** Whether only this machine reaches this node, as far as the options tell. */
-    private boolean isLocalOnly() {
-        return http.isLoopback("--http")
-                && (advertised == null
-                        || String.valueOf(advertised.getHost()).matches("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]"));
+        http.limits();
     }
 
     private static boolean isOnThisMachine(URI address) {
@@ -374,12 +251,6 @@ public final class NodeSettings {
 
     private static void required(String option, Object value) {
         rejectIf(value == null, "the option " + option + " is missing");
-    }
-
-    private static void rejectIf(boolean wrong, String why) {
-        if (wrong) {
-            throw new IllegalArgumentException(why);
-        }
     }
 
     /**
@@ -442,91 +313,17 @@ public final class NodeSettings {
     }
 
     HttpSettings httpSettings() {
-        Optional<SSLContext> proxyTrust = tls().isPresent()
-                ? Optional.empty()
-                : Optional.ofNullable(httpsCa).map(ServerTls::trusting);
-        return new HttpSettings(
-                http.host(), http.port(), publicHost(), tls(), proxyTrust, limits(), proxies, security.insecure());
+        return http.settings(security.insecure());
     }
 
     AccountRules accountRules() {
-        return new AccountRules(checkDigits, registration == Registration.OPEN, isLocalOnly());
-    }
-
-    private Optional<ServerTls.Source> tls() {
-        if (httpsCert == null && httpsKey == null && httpsPassword == null) {
-            return Optional.empty();
-        }
-        rejectIf(
-                httpsCert == null || (httpsKey == null) == (httpsPassword == null),
-                "HTTPS needs --https-cert, and --https-key for PEM or --https-password for PKCS #12");
-        return Optional.of(new ServerTls.Source(httpsCert, httpsKey, httpsPassword, httpsCa));
-    }
-
-    private RequestLimits limits() {
-        return new RequestLimits(
-                rate("--limit-session", limitSession),
-                rate("--limit-address", limitAddress),
-                rate("--limit-login", limitLogin),
-                rate("--limit-accounts", limitAccounts));
-    }
-
-    private static Optional<Rate> rate(String option, String text) {
-        try {
-            return text.strip().equals("off") ? Optional.empty() : Optional.of(Rate.parse(text));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(option + ": " + e.getMessage() + ", and not off", e);
-        }
-    }
-
-    /** The host by which clients and other nodes reach this node, without brackets. */
-    private String publicHost() {
-        String host = advertised == null ? http.host() : advertised.getHost();
-        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
-    }
-
-    private String scheme() {
-        return tls().isPresent() ? "https" : "http";
-    }
-
-    /** The URL on which the node listens, with the actual port. */
-    String url(int port) {
-        return http.url(scheme(), port);
-    }
-
-    /** The URL by which clients reach the node. */
-    URI advertised(int port) {
-        return advertised != null ? advertised : URI.create(url(port));
+        return new AccountRules(checkDigits, registration == Registration.OPEN, http.isLocalOnly());
     }
 
     /** Who opens accounts of sellers. */
     enum Registration {
         OPEN,
         MANAGERS
-    }
-
-    /** Parses an address or a range of addresses. */
-    static final class Range implements ITypeConverter<AddressRange> {
-        @Override
-        public AddressRange convert(String text) {
-            try {
-                return AddressRange.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
-    }
-
-    /** Parses {@code HOST:PORT}. */
-    static final class HttpAddress implements ITypeConverter<HostPort> {
-        @Override
-        public HostPort convert(String text) {
-            try {
-                return HostPort.parse(text);
-            } catch (IllegalArgumentException e) {
-                throw new TypeConversionException(e.getMessage());
-            }
-        }
     }
 
     /** Parses a time zone: {@code America/Sao_Paulo}, {@code UTC}, {@code -03:00}. */

@@ -5,6 +5,7 @@ import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionConfig;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionStartException;
+import dev.regente.election.kernel.Explanation;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.observe.TraceLog;
 import dev.regente.election.tls.ServerTls;
@@ -136,7 +137,7 @@ public final class SalesNode implements AutoCloseable {
     /** Reports errors that would prevent the start before the rehearsal, which takes seconds. */
     private static void checkBeforeRehearsal(NodeSettings settings, Election election) throws StartException {
         try (ServerSocket probe = new ServerSocket()) {
-            probe.bind(new InetSocketAddress(settings.http.host(), settings.http.port()));
+            probe.bind(new InetSocketAddress(settings.http.address.host(), settings.http.address.port()));
             settings.httpSettings()
                     .tls()
                     .ifPresent(files ->
@@ -156,7 +157,7 @@ public final class SalesNode implements AutoCloseable {
             reason = reason.getCause();
         }
         return new StartException(
-                "cannot listen on --http " + settings.http.host() + ":" + settings.http.port() + " ("
+                "cannot listen on --http " + settings.http.address.host() + ":" + settings.http.address.port() + " ("
                         + reason.getMessage()
                         + "): is another program using the port? Is it an address of this machine?",
                 e);
@@ -200,7 +201,7 @@ public final class SalesNode implements AutoCloseable {
                 demo);
         http = SalesHttp.start(settings.httpSettings(), services, health());
         parts.push(http);
-        URI url = settings.advertised(http.port());
+        URI url = settings.http.advertised(http.port());
 
         ElectionBuilder builder = log.attachTo(settings.election().listener(this::onElection), url);
         demo.ifPresent(controls -> builder.attach(controls.attachment()));
@@ -289,7 +290,7 @@ public final class SalesNode implements AutoCloseable {
         if (event.kind() == ElectionEvent.Kind.HALTED) {
             failure.complete(event.reason());
         } else if (event.kind() == ElectionEvent.Kind.EXPLAIN
-                && event.explanation().key().equals("mute")
+                && event.explanation().key().equals(Explanation.NON_VOTING)
                 && !event.explanation().toString().equals(lastMute)) {
             // the node looks healthy from outside, and only an operator can help
             lastMute = event.explanation().toString();

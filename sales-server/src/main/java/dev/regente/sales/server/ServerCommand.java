@@ -51,7 +51,7 @@ public final class ServerCommand implements Callable<Integer> {
         }
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
         PrintWriter out = spec.commandLine().getOut();
-        out.println("node " + settings.id + " is ready: " + settings.url(node.httpPort()));
+        out.println("node " + settings.id + " is ready: " + settings.http.url(node.httpPort()));
         out.flush();
         String reason = node.failure().join();
         complain("node " + settings.id + " stops: " + reason);

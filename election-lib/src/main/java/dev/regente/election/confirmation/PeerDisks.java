@@ -1,0 +1,68 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionMessage.ReplaceAccepted;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.Rule;
+
+/**
+ * R13, the side of the other voters: answers a peer whose disk replaces a lost one or has returned from an older copy, and stops counting
+ * the votes that this peer has forgotten. {@link Admission} is the side of that peer.
+ */
+record PeerDisks(
+        LocalNode node, Voter voter, Outbox outbox, Peers peers, Admission admission, Admission.Listener listener) {
+    /** Handles the request of a new disk to replace the one known under the sender's id. */
+    void handleReplaceRequest(NodeId from, int boot, long identity) {
+        Long known = peers.identity(from);
+        boolean isNewDisk = known == null || known != identity;
+        String why = null;
+        if (known != null && isNewDisk && peers.hasRecentMessage(from)) {
+            why = "the old disk still speaks";
+        } else if (!admission.admitted() && !admission.isReturned()) {
+            why = "is new itself";
+            admission.handleLostDisk(from, isNewDisk, identity);
+        }
+        if (why != null) {
+            node.explain("refused-replace", "from", from, "reason", why);
+            node.send(from, new ReplaceRefused(boot, why));
+            return;
+        }
+        if (isNewDisk) {
+            node.explain("replaced", "node", from);
+            admission.replacePeer(from, identity);
+        } else if (boot >= TermRecord.Disk.LEAP) {
+            handleReturnedDisk(from, boot);
+        }
+        long lease = voter.record().leaseNanos();
+        // a record that returned from a copy lacks the newest votes, but they are not that many terms higher
+        long promised = voter.promisedTerm() + (admission.isReturned() ? TermRecord.Disk.LEAP : 0);
+        outbox.send(from, new ReplaceAccepted(identity, boot, promised, lease));
+    }
+
+    /** Handles the request of a known disk that returned from an older copy. Only such a disk has so many boots. */
+    private void handleReturnedDisk(NodeId from, int boot) {
+        if (peers.returned(from, boot)) {
+            node.publish(new ElectionNotice.DiskReturned(from));
+        }
+        listener.votesForgotten(from);
+    }
+
+    /** Handles a vote that a peer has given to this node and does not know any more. */
+    void handleForgottenVote(NodeId from, int boot, long term) {
+        if (node.enforces(Rule.PEERS_REMEMBER)) {
+            node.explain("returned-disk", "of", from, "hadPromised", term);
+            peers.addForgetful(from);
+            listener.votesForgotten(from);
+            tellReturned(from, boot);
+        }
+    }
+
+    /** Tells a peer that its disk returned from an older copy. If its message was only late, it ignores this. */
+    void tellReturned(NodeId peer, int boot) {
+        if (node.enforces(Rule.PEERS_REMEMBER) && node.otherVoters().contains(peer)) {
+            node.send(peer, new ReplaceRefused(boot, ReplaceRefused.RETURNED));
+        }
+    }
+}

@@ -1,0 +1,160 @@
+package dev.regente.election.tcp;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.Log;
+import dev.regente.election.wire.Control;
+import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.Hello;
+import java.util.Set;
+
+/**
+ * Decides on a new connection once its other side has introduced itself: it becomes the connection with a peer, or is refused, or gets the
+ * answer to an operator's request. Used on the event loop only.
+ */
+final class Handshakes {
+    private static final Log LOG = Log.of(Mesh.class);
+
+    private final Mesh mesh;
+    private final PeerList peers;
+
+    Handshakes(Mesh mesh, PeerList peers) {
+        this.mesh = mesh;
+        this.peers = peers;
+    }
+
+    void handleHello(Link link, Hello hello) {
+        if (!link.dialled() && peers.isCalledByThisNode(hello)) {
+            // both have just found each other: one connection is enough
+            mesh.closeLink(link, "this node is connecting to it already");
+            return;
+        }
+        boolean mayBeUnknown = peers.isChanging() || Greeting.hasChangedMembers(hello);
+        String refusal = mesh.greeting.refusal(hello, link.dialled() ? link.peer() : null, mayBeUnknown);
+        if (refusal == null
+                && link.authentication().provenNodes() != null
+                && !link.authentication().provenNodes().contains(hello.from())) {
+            refusal = "it has proven to be one of " + link.authentication().provenNodes() + " and calls itself "
+                    + hello.from();
+        }
+        if (refusal == null && !link.dialled()) {
+            refusal = refusalOfCaller(hello, mayBeUnknown);
+        }
+        if (refusal != null) {
+            refuse(link, hello.from(), refusal);
+            return;
+        }
+        Peer peer = peers.find(hello.from());
+        if (!link.dialled()) {
+            link.send(Frames.CONTROL, Control.hello(mesh.greeting.create(peer.id)));
+        }
+        if (peer.link != null) {
+            Link old = peer.link;
+            if (old.hello().identity() != hello.identity()) {
+                closeUnknownDisk(peer, old);
+            } else {
+                if (old.hello().session() != hello.session()) {
+                    peer.rememberEnded(old.hello().session());
+                }
+                mesh.closeLink(old, "replaced by a new connection");
+            }
+            if (mesh.isClosing()) {
+                // the listener has stopped the node: this connection is closing already
+                return;
+            }
+        }
+        link.established();
+        peer.connected(link);
+        if (mesh.disk(hello) == Mesh.Disk.UNKNOWN) {
+            mesh.warnings.warn(
+                    peer.id,
+                    peer.id + " has connected with another disk than the one known here as " + peer.id
+                            + ", and has no vote: if the known disk is lost for good, run node replace on " + peer.id
+                            + "; if it is not, the two nodes belong to different clusters");
+        }
+        mesh.listener.linkUp(peer.id, hello.profile());
+    }
+
+    /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
+    private void closeUnknownDisk(Peer peer, Link unknown) {
+        String reason = anotherIsConnected(peer.id);
+        warnOfRefusal(unknown, peer.id, reason);
+        unknown.send(Frames.CONTROL, Control.refused(reason));
+        unknown.closeGracefully();
+        peer.link = null;
+        mesh.listener.linkDown(peer.id);
+    }
+
+    /** Returns why a caller is refused, or null. A second process with the id of a peer may have another data directory, or a copy of it. */
+    private String refusalOfCaller(Hello hello, boolean mayBeUnknown) {
+        Peer peer = peers.caller(hello.from(), mayBeUnknown);
+        if (peer == null) {
+            return "there are too many nodes";
+        }
+        if (peer.endedSessions.contains(hello.session())) {
+            return "another process uses the id and a copy of the data of " + hello.from() + ": stop one of them";
+        }
+        if (peer.link != null
+                && peer.link.hello().identity() != hello.identity()
+                && (mesh.disk(hello) != Mesh.Disk.KNOWN || mesh.disk(peer.link.hello()) == Mesh.Disk.KNOWN)) {
+            peer.link.probe(mesh.config.times().answerNanos());
+            return anotherIsConnected(hello.from());
+        }
+        return null;
+    }
+
+    private static String anotherIsConnected(NodeId id) {
+        return "another process is connected as " + id + ": two nodes must not have one id";
+    }
+
+    /**
+     * Sends a refusal and closes the connection.
+     *
+     * @param claimed the node that the other side claims to be; null if unknown
+     */
+    void refuse(Link link, NodeId claimed, String why) {
+        String reason = Warnings.printable(why);
+        Peer peer = peers.find(claimed);
+        warnOfRefusal(link, peer == null ? null : claimed, reason);
+        if (peer != null && peer.link == null) {
+            peer.problem = "refused: " + reason;
+        }
+        link.send(Frames.CONTROL, Control.refused(reason));
+        if (link.dialled()) {
+            mesh.endAttempt(link, "refused: " + reason);
+        }
+        link.closeGracefully();
+    }
+
+    private void warnOfRefusal(Link link, NodeId peer, String reason) {
+        // kept apart from the peer's own warnings, because a caller may only pretend to be that peer
+        String source =
+                peer == null ? Warnings.UNKNOWN_CALLERS : link.dialled() ? peer.toString() : "who calls itself " + peer;
+        mesh.warnings.warn(
+                source, "refused a connection from " + (peer == null ? link.remote() : peer) + ": " + reason);
+    }
+
+    void handleRefusal(Link link, String reason) {
+        Peer peer = peers.find(link.peer());
+        if (peer != null && mesh.listener.question() == null && !reason.equals(peer.loggedRefusal)) {
+            peer.loggedRefusal = reason;
+            LOG.warn("{}: {} refused the connection: {}", mesh.config.self(), peer.id, Warnings.printable(reason));
+        }
+        mesh.closeLink(link, "it refused: " + Warnings.printable(reason));
+    }
+
+    /** Answers a question to a node of this cluster, and closes the connection. */
+    void answer(Link link, String cluster, String question) {
+        String refusal = mesh.greeting.refusalOfCluster(cluster);
+        if (refusal != null) {
+            refuse(link, AdminRequest.ASKER, refusal);
+            return;
+        }
+        Set<NodeId> certified = link.authentication().tls() == null
+                ? Set.of()
+                : link.authentication().provenNodes();
+        String host = link.remote().replaceAll("^/|:[0-9]+$", "");
+        link.send(
+                Frames.CONTROL, Control.answer(mesh.listener.asked(question, new AdminRequest.Asker(certified, host))));
+        link.closeGracefully();
+    }
+}

@@ -1,0 +1,234 @@
+package dev.regente.sales.server;
+
+import dev.regente.election.tls.ServerTls;
+import dev.regente.sales.http.AddressRange;
+import dev.regente.sales.http.HttpSettings;
+import dev.regente.sales.http.Rate;
+import dev.regente.sales.http.RequestLimits;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import javax.net.ssl.SSLContext;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of a sales server that say where and how it answers HTTP: its addresses, its certificate and its limits on requests. */
+final class HttpOptions {
+    @Option(
+            names = "--http",
+            paramLabel = "HOST:PORT",
+            converter = HttpAddress.class,
+            description = "Where this node answers HTTP, or HTTPS with --https-cert.")
+    HostPort address;
+
+    @Option(
+            names = "--advertise",
+            paramLabel = "URL",
+            description = "Where callers reach this node, if that is not --http.")
+    private URI advertised;
+
+    @Option(
+            names = "--https-cert",
+            paramLabel = "FILE",
+            description = {
+                "The certificate with which this node answers HTTPS, in PEM, followed by the intermediate ones. It names the host of --advertise or --http. With --https-password a PKCS #12 file with",
+                "the key in it. Read again when it changes."
+            })
+    private Path httpsCert;
+
+    @Option(names = "--https-key", paramLabel = "FILE", description = "The private key of --https-cert, in PEM.")
+    private Path httpsKey;
+
+    @Option(
+            names = "--https-password",
+            paramLabel = "FILE",
+            description = "The file with the password of --https-cert, if that is PKCS #12.")
+    private Path httpsPassword;
+
+    @Option(
+            names = "--https-ca",
+            paramLabel = "FILE",
+            description = {
+                "The certificates of the authorities of all nodes' --https-cert, in PEM, for what nodes forward to",
+                "each other; without it those that Java trusts. Without --https-cert, those of the proxies that end TLS."
+            })
+    private Path httpsCa;
+
+    @Option(
+            names = "--limit-session",
+            paramLabel = "RATE",
+            defaultValue = "20000/s",
+            description = {
+                "Requests with one session, as 20/s or 300/m, with :BURST for how many at once (without it twice the",
+                "number); off for no limit. ${DEFAULT-VALUE} unless set."
+            })
+    private String limitSession;
+
+    @Option(
+            names = "--limit-address",
+            paramLabel = "RATE",
+            defaultValue = "500/s:2000",
+            description = "Requests without a session from one address; ${DEFAULT-VALUE} unless set.")
+    private String limitAddress;
+
+    @Option(
+            names = "--limit-login",
+            paramLabel = "RATE",
+            defaultValue = "20/s:200",
+            description = "Logins, new accounts and new passwords from one address; ${DEFAULT-VALUE} unless set.")
+    private String limitLogin;
+
+    @Option(
+            names = "--limit-accounts",
+            paramLabel = "RATE",
+            defaultValue = "5/m:30",
+            description = "New accounts from one address, unless a manager opens them; ${DEFAULT-VALUE} unless set.")
+    private String limitAccounts;
+
+    @Option(
+            names = "--proxies",
+            paramLabel = "LIST",
+            split = ",",
+            converter = Range.class,
+            description = {
+                "The addresses of proxies in front of this node, as 10.0.0.7,10.1.0.0/16. For limits, a client is then"
+                        + " the",
+                "last address in X-Forwarded-For that is no proxy's; without it all their clients share one limit."
+            })
+    List<AddressRange> proxies = List.of();
+
+    /** Checks that other nodes can forward requests to this one. */
+    void checkHostName() {
+        rejectIf(
+                advertised == null && !address.isUrlHost(),
+                "--http " + address.host()
+                        + " has characters that the host of a URL cannot have, such as an underscore, so"
+                        + " nothing can be forwarded to this node: use letters, digits, dots and hyphens, or give such a"
+                        + " name with --advertise " + scheme() + "://HOST:PORT");
+    }
+
+    /** Checks that callers can reach this node, and that nothing unencrypted leaves this machine unless {@code insecure} allows it. */
+    void checkReach(boolean encrypted, boolean insecure) {
+        rejectIf(
+                !insecure && !encrypted && !address.isLoopback("--http"),
+                "--http " + address.host() + " can be reached from other machines and HTTP is"
+                        + " not encrypted: give a certificate with --https-cert, put a TLS proxy in front of a loopback"
+                        + " address, or accept it with --insecure");
+        rejectIf(
+                advertised == null && address.isWildcard(),
+                "--http " + address.host() + " is no address to call: say with --advertise " + scheme()
+                        + "://HOST:PORT where callers reach this node");
+        if (advertised != null) {
+            checkAdvertised(encrypted, insecure);
+        }
+    }
+
+    private void checkAdvertised(boolean encrypted, boolean insecure) {
+        boolean plain = "http".equalsIgnoreCase(advertised.getScheme());
+        rejectIf(
+                advertised.getHost() == null || !(plain || "https".equalsIgnoreCase(advertised.getScheme())),
+                "--advertise " + advertised + " is no address like " + scheme()
+                        + "://sales1.example:8101, whose host has" + " only letters, digits, dots and hyphens");
+        rejectIf(
+                plain && encrypted,
+                "--advertise " + advertised + " is http://, and this node answers HTTPS: write https://");
+        rejectIf(
+                plain && !insecure && !new HostPort(publicHost(), 0).isLoopback("--advertise"),
+                "--advertise " + advertised + " sends callers to another machine and HTTP is not encrypted: give a"
+                        + " certificate with --https-cert, advertise the https:// address of a TLS"
+                        + " proxy, or accept it with --insecure");
+    }
+
+    /** Whether only this machine reaches this node, as far as the options tell. */
+    boolean isLocalOnly() {
+        return address.isLoopback("--http")
+                && (advertised == null
+                        || String.valueOf(advertised.getHost()).matches("localhost|127(\\.[0-9]{1,3}){3}|\\[::1]"));
+    }
+
+    HttpSettings settings(boolean insecure) {
+        Optional<SSLContext> proxyTrust = tls().isPresent()
+                ? Optional.empty()
+                : Optional.ofNullable(httpsCa).map(ServerTls::trusting);
+        return new HttpSettings(
+                address.host(), address.port(), publicHost(), tls(), proxyTrust, limits(), proxies, insecure);
+    }
+
+    Optional<ServerTls.Source> tls() {
+        if (httpsCert == null && httpsKey == null && httpsPassword == null) {
+            return Optional.empty();
+        }
+        rejectIf(
+                httpsCert == null || (httpsKey == null) == (httpsPassword == null),
+                "HTTPS needs --https-cert, and --https-key for PEM or --https-password for PKCS #12");
+        return Optional.of(new ServerTls.Source(httpsCert, httpsKey, httpsPassword, httpsCa));
+    }
+
+    RequestLimits limits() {
+        return new RequestLimits(
+                rate("--limit-session", limitSession),
+                rate("--limit-address", limitAddress),
+                rate("--limit-login", limitLogin),
+                rate("--limit-accounts", limitAccounts));
+    }
+
+    private static Optional<Rate> rate(String option, String text) {
+        try {
+            return text.strip().equals("off") ? Optional.empty() : Optional.of(Rate.parse(text));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(option + ": " + e.getMessage() + ", and not off", e);
+        }
+    }
+
+    /** The host by which clients and other nodes reach this node, without brackets. */
+    private String publicHost() {
+        String host = advertised == null ? address.host() : advertised.getHost();
+        return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
+    }
+
+    private String scheme() {
+        return tls().isPresent() ? "https" : "http";
+    }
+
+    /** The URL on which the node listens, with the actual port. */
+    String url(int port) {
+        return address.url(scheme(), port);
+    }
+
+    /** The URL by which clients reach the node. */
+    URI advertised(int port) {
+        return advertised != null ? advertised : URI.create(url(port));
+    }
+
+    static void rejectIf(boolean wrong, String why) {
+        if (wrong) {
+            throw new IllegalArgumentException(why);
+        }
+    }
+
+    /** Parses an address or a range of addresses. */
+    static final class Range implements ITypeConverter<AddressRange> {
+        @Override
+        public AddressRange convert(String text) {
+            try {
+                return AddressRange.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+
+    /** Parses {@code HOST:PORT}. */
+    static final class HttpAddress implements ITypeConverter<HostPort> {
+        @Override
+        public HostPort convert(String text) {
+            try {
+                return HostPort.parse(text);
+            } catch (IllegalArgumentException e) {
+                throw new TypeConversionException(e.getMessage());
+            }
+        }
+    }
+}
