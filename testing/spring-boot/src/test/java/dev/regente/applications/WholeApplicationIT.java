@@ -110,7 +110,12 @@ class WholeApplicationIT {
             post(a, "election/rare");
             awaitRun(a, "rare", "a");
 
-            await("a transfer", () -> post(a, "election").contains("\"done\":true"));
+            await("b leads after a transfer", () -> {
+                if (Instances.leads(a)) {
+                    post(a, "election");
+                }
+                return Instances.leads(b);
+            });
             checkLeader(instances, "b", b, a);
 
             JdbcTemplate database = a.getBean(JdbcTemplate.class);
