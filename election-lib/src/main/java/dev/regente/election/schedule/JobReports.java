@@ -118,6 +118,20 @@ final class JobReports implements JobNotices {
     }
 
     @Override
+    public void givenUp(Instant lastSlot, Instant deployed, int count) {
+        LOG.warn(
+                "{}: its schedule has changed, so nothing that was due between its last slot, {}, and {} will run. The new"
+                        + " schedule has {} slots in that time. If their work is still needed, start it yourself",
+                job,
+                lastSlot,
+                deployed,
+                count);
+        if (count > 0) {
+            missed(count);
+        }
+    }
+
+    @Override
     public void needsTokenAbove(long stored, long own) {
         trouble = "the last slot was taken under the token " + stored + ", and this node leads under the smaller " + own
                 + ", as after a restart of all nodes without their data directories, or a move to another job group";

@@ -22,6 +22,7 @@ public final class OpenSlot {
     private BorrowedConnection.Work<Boolean> checkTransaction = any -> true;
     private Runnable endIdleLimit = () -> {};
     private boolean isMarked;
+    private boolean isLost;
 
     OpenSlot(JdbcSlots store, String row, Run run, Duration idleLimit) {
         this.store = store;
@@ -55,6 +56,7 @@ public final class OpenSlot {
         checkTransaction.run(connection);
         endIdleLimit = IdleLimit.set(connection, idleLimit);
         if (!store.replaceIn(connection, row, JobRows.encode(run), JobRows.encode(run.asDone()))) {
+            isLost = true;
             throw new SQLException("another instance has taken the slot " + time() + " of " + row
                     + " during this run, which is therefore rolled back");
         }
@@ -65,6 +67,10 @@ public final class OpenSlot {
     public void end() {
         endIdleLimit.run();
         endIdleLimit = () -> {};
+    }
+
+    boolean isLost() {
+        return isLost;
     }
 
     boolean isMarked() {

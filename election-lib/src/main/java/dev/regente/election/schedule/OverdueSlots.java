@@ -26,6 +26,8 @@ final class OverdueSlots {
     private final JobRows rows;
     private final LockHost lock;
     private final JobReports reports;
+    /** Whether slots that pass during a run must still run, and so count. */
+    private final boolean waitBehindRuns;
     /** The time of the last read; null before the first. */
     private @Nullable Instant readAt;
     /** No slot is overdue before this. */
@@ -33,7 +35,14 @@ final class OverdueSlots {
 
     private volatile int count;
 
-    OverdueSlots(DueSlots slots, Instant createdAt, JobRows rows, LockHost lock, JobReports reports) {
+    OverdueSlots(
+            DueSlots slots,
+            Instant createdAt,
+            JobRows rows,
+            LockHost lock,
+            JobReports reports,
+            boolean waitBehindRuns) {
+        this.waitBehindRuns = waitBehindRuns;
         this.slots = slots;
         this.createdAt = createdAt;
         this.rows = rows;
@@ -69,11 +78,11 @@ final class OverdueSlots {
             Instant next = slots.next(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
             int late = slots.countBetween(from, now.minus(GRACE));
-            int overdue = late == 0 || lock.isHeldByOther() ? 0 : late;
+            int overdue = late == 0 || (!waitBehindRuns && lock.isHeldByOther()) ? 0 : late;
             if (overdue > 0 && count == 0) {
                 LOG.warn(
                         "{}: no node has run the slot {}, and this one does not lead. Either the leader's scheduler is busy"
-                                + " with other jobs, and needs more threads; or the leader lacks this job, or has another schedule."
+                                + " with other jobs or an earlier slot; or the leader lacks this job, or has another schedule."
                                 + " Instances with different jobs need job groups or other cluster names",
                         rows.job(),
                         next);

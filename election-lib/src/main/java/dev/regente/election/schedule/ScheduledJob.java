@@ -46,6 +46,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
+    /** After this time an exactly-once job that catches up leaves its thread to other tasks, until the next poll. */
+    private static final long LONGEST_CATCH_UP_MILLIS = 5_000;
+
     private final String name;
     private final Schedule schedule;
     private final JobRows rows;
@@ -62,6 +65,9 @@ public final class ScheduledJob {
     private volatile boolean waitsUntilLate;
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
+    private volatile @Nullable Running running;
+
+    private record Running(Instant slot, long beganMillis) {}
 
     /** The work of a slot. */
     @FunctionalInterface
@@ -97,11 +103,11 @@ public final class ScheduledJob {
         this.lock = new LockHost(rows, reports);
         this.work = work;
         this.clock = new SlotClock(name, clock);
-        this.maxCatchUp = work.mode() == Mode.EXACTLY_ONCE ? DueSlots.MOST_COUNTED : 1;
+        this.maxCatchUp = isExactlyOnce() ? DueSlots.MOST_COUNTED : 1;
         DueSlots due = new DueSlots(schedule::next);
         Instant createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
-        this.overdue = new OverdueSlots(due, createdAt, rows, lock, reports);
+        this.overdue = new OverdueSlots(due, createdAt, rows, lock, reports, isExactlyOnce());
     }
 
     /**
@@ -202,11 +208,22 @@ public final class ScheduledJob {
 
     /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes. */
     public Optional<String> whyNotRunning() {
-        return Optional.ofNullable(reports.trouble());
+        Running run = running;
+        long millis = run == null ? 0 : LockHost.millis() - run.beganMillis();
+        Instant next = isExactlyOnce() && millis > lock.limitMillis() ? schedule.next(run.slot()) : null;
+        return next != null && next.isBefore(clock.now())
+                ? Optional.of("the slot " + run.slot() + " has been running for " + millis / 1000
+                        + " s, and the later ones wait")
+                : Optional.ofNullable(reports.trouble());
+    }
+
+    private boolean isExactlyOnce() {
+        return work.mode() == Mode.EXACTLY_ONCE;
     }
 
     /**
-     * Returns how many slots no node has taken ten seconds after their time, while no run is in progress: the leader may lack this job.
+     * Returns how many slots no node has taken ten seconds after their time, while no run is in progress: the leader may lack this job. Those of
+     * an exactly-once job also count while they wait behind a run.
      * Counted by {@link #runDue} on nodes that do not lead, from the creation of this job; 0 on the leader. Does not block.
      */
     public int overdueSlots() {
@@ -242,6 +259,7 @@ public final class ScheduledJob {
     /** One call of {@link #runDue}, which carries out the steps of the kernel. */
     private final class Poll {
         private final LeaderElection election;
+        private final long beganMillis = LockHost.millis();
         private int ran;
         private boolean wasInterrupted;
         /** Why a slot could not run in this poll, or null. */
@@ -281,7 +299,8 @@ public final class ScheduledJob {
         private long token(Instant now) {
             // a pool or a file would refuse an interrupted thread, and this node still owes the store its last writes
             wasInterrupted |= Thread.interrupted();
-            if (wasInterrupted || !kernel.needsToken() || !condition.getAsBoolean()) {
+            boolean yields = isExactlyOnce() && ran > 0 && LockHost.millis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
+            if (wasInterrupted || yields || !kernel.needsToken() || !condition.getAsBoolean()) {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
@@ -293,9 +312,14 @@ public final class ScheduledJob {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
             }
+            running = new Running(slot.run().slot(), LockHost.millis());
             SlotWork.Result result = work.run(name, rows.name(slot.key()), slot, lock.limit(), repeatInterrupted);
+            running = null;
             kernel.workEnded(result.outcome(), result.time());
-            ran += result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED ? 1 : 0;
+            if (result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED) {
+                ran++;
+                reports.setTrouble(trouble);
+            }
             reports.ran(slot.run().slot(), result);
             if (work.mode() == Mode.IN_TRANSACTION && result.thrown() instanceof SQLException e) {
                 trouble = "its transaction failed, and is tried again: " + e;

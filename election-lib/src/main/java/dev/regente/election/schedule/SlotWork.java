@@ -51,7 +51,15 @@ record SlotWork(Mode mode, Call call) {
         Objects.requireNonNull(work, "work");
         return new SlotWork(Mode.EXACTLY_ONCE, (row, slot, limit) -> {
             OpenSlot open = new OpenSlot(store, row, slot.run(), limit);
-            work.run(open);
+            try {
+                work.run(open);
+            } catch (Exception e) {
+                if (!open.isLost()) {
+                    throw e;
+                }
+                LOG.warn("{}: another instance has taken the slot {}, so this run is rolled back", row, open.time());
+                return Outcome.UNFINISHED;
+            }
             if (!open.isMarked()) {
                 throw new IllegalStateException("the work has ended without a commit of its slot");
             }
@@ -68,7 +76,8 @@ record SlotWork(Mode mode, Call call) {
         } catch (InterruptedException e) {
             // the slot of interrupted work stays open, and the next leader logs that
             Thread.currentThread().interrupt();
-            outcome = Outcome.UNFINISHED;
+            thrown = mode == Mode.EXACTLY_ONCE ? e : null;
+            outcome = mode == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
         } catch (Throwable e) {
             thrown = e;
             outcome = switch (mode) {

@@ -158,7 +158,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                                 + all.stream().map(ListenerContainer::id).toList(),
                         "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
                                 + "\", ...). A @KafkaListener also needs idIsGroup = false, or the id becomes its consumer"
-                                + " group and its offsets are lost");
+                                + " group and its offsets are lost. With spring.main.lazy-initialization, its bean needs @Lazy(false)");
             }
             found.addAll(named);
             all.stream().filter(each -> named.stream().anyMatch(each::runsWith)).forEach(found::add);

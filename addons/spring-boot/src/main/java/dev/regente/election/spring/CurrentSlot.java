@@ -7,12 +7,34 @@ import org.jspecify.annotations.Nullable;
 /** The slot for which a scheduled {@link LeaderOnly} method runs: the time when it was due, even if it runs late. */
 public final class CurrentSlot {
     private static final ThreadLocal<Instant> SLOT = new ThreadLocal<>();
+    private static final ThreadLocal<Instant> GIVEN = new ThreadLocal<>();
+
+    /** A call of a job's method. */
+    @FunctionalInterface
+    public interface Call<X extends Exception> {
+        /** Makes the call. */
+        void run() throws X;
+    }
 
     private CurrentSlot() {}
 
+    /** Makes a call that sees this slot, for a test or to make up for a slot. No slot is taken or recorded. */
+    public static <X extends Exception> void runAs(Instant slot, Call<X> call) throws X {
+        Instant outer = SLOT.get();
+        Instant outerGiven = GIVEN.get();
+        SLOT.remove();
+        GIVEN.set(slot);
+        try {
+            call.run();
+        } finally {
+            SLOT.set(outer);
+            GIVEN.set(outerGiven);
+        }
+    }
+
     /** Returns the slot of the method that runs on this thread; empty outside of such a method. */
     public static Optional<Instant> get() {
-        return Optional.ofNullable(SLOT.get());
+        return Optional.ofNullable(SLOT.get() == null ? GIVEN.get() : SLOT.get());
     }
 
     static void set(Instant slot) {

@@ -144,6 +144,16 @@ class ExactlyOnceTest {
         }
     }
 
+    @Test
+    void callOfATestHasTheSlotThatItGives() throws Exception {
+        failingSlot = null;
+        try (var context = TestContext.start(election, Billing.class)) {
+            CurrentSlot.runAs(yearsAgo(7), context.getBean(Billing.class)::bill);
+            assertThat(invoices()).containsExactly(yearsAgo(7));
+            assertThat(CurrentSlot.get()).isEmpty();
+        }
+    }
+
     static class Unscheduled extends Application {
         @LeaderOnly(exactlyOnce = true)
         public void bill() {}

@@ -1,6 +1,7 @@
 package dev.regente.election.schedule.kernel;
 
 import dev.regente.election.schedule.kernel.Row.Run;
+import java.time.Instant;
 
 /** What the kernels of a job tell their host. No call changes a kernel. */
 public interface JobNotices {
@@ -21,6 +22,9 @@ public interface JobNotices {
 
     /** The last leader had another schedule, which has this fingerprint. */
     default void scheduleDiffers(long fingerprint) {}
+
+    /** A change of the schedule has ended the promise of an exactly-once job for the time between these moments. */
+    default void givenUp(Instant lastSlot, Instant deployed, int count) {}
 
     /** The job cannot go on until the election has a token above this one. */
     default void needsTokenAbove(long stored, long own) {}

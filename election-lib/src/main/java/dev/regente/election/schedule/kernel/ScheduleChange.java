@@ -35,7 +35,7 @@ final class ScheduleChange {
      * @param deployed when this node began to use the schedule; not after {@code now}
      */
     @Nullable
-    Step find(long token, Instant deployed, Instant now, boolean hasFormerName) {
+    Step find(long token, Instant deployed, Instant now, boolean hasFormerName, Runnable onChange) {
         if (sinceToken == token && !since.isAfter(now)) {
             return null;
         } else if (rows.lacks(RowKey.SCHEDULE)) {
@@ -51,6 +51,7 @@ final class ScheduleChange {
             return rows.replace(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {
                     notices.scheduleDiffers(stored.fingerprint());
+                    onChange.run();
                 }
             });
         } else if (hasFormerName && rows.lacks(RowKey.FORMER)) {

@@ -221,7 +221,7 @@ public final class SlotKernel {
             return resume(key, last, token, millis);
         }
         failure = null;
-        Step step = scheduleChange.find(token, deployed(), now, settings.hasFormerName());
+        Step step = scheduleChange.find(token, deployed(), now, settings.hasFormerName(), () -> tellOfGivenUp(last));
         if (step != null) {
             return step;
         }
@@ -235,6 +235,13 @@ public final class SlotKernel {
         }
         tellOfMissed(from, due);
         return take(last, new Work(key, last, new Run(due, token, false)));
+    }
+
+    /** The old schedule is unknown, so its slots since the last one cannot run. Those of the new one are counted in their place. */
+    private void tellOfGivenUp(Run last) {
+        if (settings.mode() == Mode.EXACTLY_ONCE && last.slot().isBefore(deployed())) {
+            notices.givenUp(last.slot(), deployed(), slots.countBetween(last.slot(), deployed()));
+        }
     }
 
     private boolean isLocked() {

@@ -58,6 +58,10 @@ abstract class ManualExamples {
         lock.run(election::isLeader, outbox::send);
     }
 
+    void testJob(HourlyBilling billing) {
+        CurrentSlot.runAs(Instant.parse("2027-01-04T10:00:00Z"), billing::bill);
+    }
+
     void fake(Path file) {
         FakeElection election = FakeElection.leading();
         new Invoices(election, file).write();
