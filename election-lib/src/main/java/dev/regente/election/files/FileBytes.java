@@ -5,6 +5,8 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
 /** Complete reads and writes at a position of a file, and checksums. */
@@ -28,6 +30,17 @@ public final class FileBytes {
         long at = position;
         while (bytes.hasRemaining()) {
             at += file.write(bytes, at);
+        }
+    }
+
+    /** Creates or overwrites a file with these parts, one after the other. Its content is durable on return, its name is not. */
+    public static void create(Path file, ByteBuffer... parts) throws IOException {
+        try (FileChannel channel = FileChannel.open(
+                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            for (ByteBuffer part : parts) {
+                write(channel, channel.size(), part);
+            }
+            channel.force(true);
         }
     }
 

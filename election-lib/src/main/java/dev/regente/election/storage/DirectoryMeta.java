@@ -4,14 +4,11 @@ import dev.regente.election.files.AtomicFiles;
 import dev.regente.election.files.FileBytes;
 import dev.regente.election.kernel.NodeId;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 
 /**
@@ -113,18 +110,11 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         text.append("cluster ").append(cluster).append('\n');
         text.append("node ").append(self.number()).append('\n');
         text.append("identity ").append(Long.toHexString(identity)).append('\n');
-        for (Map.Entry<String, String> store : stores.entrySet()) {
-            text.append("store ").append(store.getKey()).append(' ').append(store.getValue());
-            text.append('\n');
-        }
+        stores.forEach((name, kind) -> text.append("store " + name + " " + kind + "\n"));
         text.append(checksumLine(text.toString()));
         Path next = directory.resolve(FILE + ".next");
         try {
-            try (FileChannel channel = FileChannel.open(
-                    next, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-                FileBytes.write(channel, 0, StandardCharsets.UTF_8.encode(text.toString()));
-                channel.force(true);
-            }
+            FileBytes.create(next, StandardCharsets.UTF_8.encode(text.toString()));
             AtomicFiles.replace(next, directory.resolve(FILE));
             // if a store in use were not listed here, it would be created again and lose its votes
             AtomicFiles.makeDurable(directory);

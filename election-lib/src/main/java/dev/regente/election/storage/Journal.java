@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,7 +22,7 @@ import java.util.function.Predicate;
  * <p>A record can be a snapshot, which replaces all records before it. It becomes the first record of a new file, which replaces
  * the old file by an atomic rename.
  */
-public final class Journal implements Store {
+public final class Journal extends StoreFile {
     private static final Log LOG = Log.of(Journal.class);
 
     /** The file is preallocated in steps of this many bytes. */
@@ -32,37 +31,23 @@ public final class Journal implements Store {
     /** The maximum size of a batch in bytes, unless a single record is larger. */
     static final int BATCH = 1024 * 1024;
 
-    private final Path file;
     private final Predicate<Value> isSnapshot;
-    private FileChannel channel;
     private long end;
     private long allocated;
     private long sequence;
-    private List<Value> restored = List.of();
-    private boolean failed;
-    /** Set by the directory that contains the file. */
-    long copy;
 
     private Journal(Path file, FileChannel channel, Predicate<Value> isSnapshot) {
-        this.file = file;
-        this.channel = channel;
+        super(file, channel);
         this.isSnapshot = isSnapshot;
     }
 
     /** Creates an empty journal, durable on return. */
     static void create(Path file) throws StorageException {
-        try (FileChannel channel = createFile(file)) {
-            channel.force(true);
+        try {
+            FileBytes.create(file, JournalBatch.fileHeader());
         } catch (IOException e) {
             throw new StorageException("cannot create " + file, e);
         }
-    }
-
-    private static FileChannel createFile(Path file) throws IOException {
-        FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
-        FileBytes.write(channel, 0, JournalBatch.fileHeader());
-        return channel;
     }
 
     /** Opens a journal and reads its records. */
@@ -73,23 +58,13 @@ public final class Journal implements Store {
     /** Reads a journal from an open file, which the journal will close. */
     static Journal fromChannel(Path file, FileChannel channel, Predicate<Value> isSnapshot) throws StorageException {
         Journal journal = new Journal(file, channel, isSnapshot);
-        boolean loaded = false;
-        try {
-            journal.load();
-            loaded = true;
-            return journal;
-        } catch (IOException e) {
-            throw new StorageException("cannot read " + file, e);
-        } finally {
-            if (!loaded) {
-                journal.close();
-            }
-        }
+        journal.restore();
+        return journal;
     }
 
-    private void load() throws IOException, StorageException {
+    @Override
+    List<Value> load() throws IOException, StorageException {
         JournalScan scan = new JournalScan(file, channel);
-        restored = scan.records();
         end = scan.end();
         sequence = scan.sequence();
         if (scan.hasPartialWrite()) {
@@ -103,46 +78,30 @@ public final class Journal implements Store {
         FileBytes.write(channel, last, FileBytes.read(channel, last, Math.toIntExact(end - last)));
         channel.force(true);
         allocated = channel.size();
+        return scan.records();
     }
 
     @Override
-    public List<Value> takeRestored() {
-        List<Value> taken = restored;
-        restored = List.of();
-        return taken;
-    }
-
-    @Override
-    public void append(List<Value> records) throws StorageException {
-        if (failed) {
-            throw new StorageException("an earlier write to " + file + " failed: it takes no more until a restart");
-        }
-        // set before and cleared after the write, so that any exception leaves the journal failed
-        failed = true;
-        try {
-            List<byte[]> batch = new ArrayList<>();
-            int bytes = 0;
-            for (Value value : records.subList(lastSnapshot(records), records.size())) {
-                byte[] record = ValueCodec.encode(value);
-                if (isSnapshot.test(value)) {
-                    writeSnapshot(record);
-                } else {
-                    batch.add(record);
-                    bytes += record.length;
-                }
-                if (bytes >= BATCH) {
-                    write(batch);
-                    batch.clear();
-                    bytes = 0;
-                }
+    void write(List<Value> records) throws IOException, StorageException {
+        List<byte[]> batch = new ArrayList<>();
+        int bytes = 0;
+        for (Value value : records.subList(lastSnapshot(records), records.size())) {
+            byte[] record = ValueCodec.encode(value);
+            if (isSnapshot.test(value)) {
+                writeSnapshot(record);
+            } else {
+                batch.add(record);
+                bytes += record.length;
             }
-            if (!batch.isEmpty()) {
-                write(batch);
+            if (bytes >= BATCH) {
+                writeBatch(batch);
+                batch.clear();
+                bytes = 0;
             }
-        } catch (IOException e) {
-            throw new StorageException("cannot write " + file, e);
         }
-        failed = false;
+        if (!batch.isEmpty()) {
+            writeBatch(batch);
+        }
     }
 
     /** Returns the index of the last snapshot, or 0. Records before it need not be written: it replaces them at once. */
@@ -154,7 +113,7 @@ public final class Journal implements Store {
         return Math.max(0, last);
     }
 
-    private void write(List<byte[]> records) throws IOException {
+    private void writeBatch(List<byte[]> records) throws IOException {
         ByteBuffer batch = JournalBatch.encode(sequence + 1, records);
         int size = batch.remaining();
         if (end + size > allocated) {
@@ -173,10 +132,7 @@ public final class Journal implements Store {
         ByteBuffer batch = JournalBatch.encode(1, List.of(record));
         long size = (long) JournalBatch.SECTOR + batch.remaining();
         // closed before the rename: some systems can neither rename nor replace an open file
-        try (FileChannel fresh = createFile(next)) {
-            FileBytes.write(fresh, JournalBatch.SECTOR, batch);
-            fresh.force(true);
-        }
+        FileBytes.create(next, JournalBatch.fileHeader(), batch);
         channel.close();
         AtomicFiles.replace(next, file);
         AtomicFiles.makeDurable(file.toAbsolutePath().getParent());
@@ -184,15 +140,5 @@ public final class Journal implements Store {
         end = size;
         allocated = size;
         sequence = 1;
-    }
-
-    @Override
-    public long copy() {
-        return copy;
-    }
-
-    @Override
-    public void close() {
-        FileBytes.close(channel);
     }
 }

@@ -21,36 +21,26 @@ import java.util.stream.Stream;
  * write replaces the older slot and ends with an fsync. So a crash can only damage a record that was not confirmed, and the other
  * slot still has the previous one. If both slots are damaged, the store is refused.
  */
-public final class RecordStore implements Store {
+public final class RecordStore extends StoreFile {
     private static final Log LOG = Log.of(RecordStore.class);
 
     static final int BLOCK = 4096;
     static final int MAGIC = 0x52475331; // "RGS1" in ASCII
     static final int HEADER = 20;
 
-    private final Path file;
-    private final FileChannel channel;
     private long sequence;
     private int newestSlot;
-    private List<Value> restored = List.of();
-    private boolean failed;
-    /** Set by the directory that contains the file. */
-    long copy;
 
     private record Slot(long sequence, List<Value> records) {}
 
     private RecordStore(Path file, FileChannel channel) {
-        this.file = file;
-        this.channel = channel;
+        super(file, channel);
     }
 
     /** Creates a file without a record, durable on return. */
     static void create(Path file) throws StorageException {
-        try (FileChannel channel = FileChannel.open(
-                file, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-            FileBytes.write(channel, 0, block(1, new byte[0]));
-            FileBytes.write(channel, BLOCK, block(0, new byte[0]));
-            channel.force(true);
+        try {
+            FileBytes.create(file, block(1, new byte[0]), block(0, new byte[0]));
         } catch (IOException e) {
             throw new StorageException("cannot create " + file, e);
         }
@@ -76,21 +66,12 @@ public final class RecordStore implements Store {
     /** Reads a store from an open file, which the store will close. */
     static RecordStore fromChannel(Path file, FileChannel channel) throws StorageException {
         RecordStore store = new RecordStore(file, channel);
-        boolean loaded = false;
-        try {
-            store.load();
-            loaded = true;
-            return store;
-        } catch (IOException e) {
-            throw new StorageException("cannot read " + file, e);
-        } finally {
-            if (!loaded) {
-                store.close();
-            }
-        }
+        store.restore();
+        return store;
     }
 
-    private void load() throws IOException, StorageException {
+    @Override
+    List<Value> load() throws IOException, StorageException {
         Slot first = read(0);
         Slot second = read(1);
         if (first == null && second == null) {
@@ -107,11 +88,11 @@ public final class RecordStore implements Store {
         }
         Slot slot = newestSlot == 0 ? first : second;
         sequence = slot.sequence();
-        restored = slot.records();
         // the previous process may have ended between the write and its fsync, or the fsync failed: the record may then
         // be only in the system's cache. It must be on disk before the other slot is overwritten; see Journal
         FileBytes.write(channel, position(newestSlot), FileBytes.read(channel, position(newestSlot), BLOCK));
         channel.force(false);
+        return slot.records();
     }
 
     private static long position(int slot) {
@@ -148,47 +129,20 @@ public final class RecordStore implements Store {
         return FileBytes.checksum(block.slice(4, 12), block.slice(HEADER, length));
     }
 
-    @Override
-    public List<Value> takeRestored() {
-        List<Value> taken = restored;
-        restored = List.of();
-        return taken;
-    }
-
     /** Writes only the last of these records, because it replaces the others. */
     @Override
-    public void append(List<Value> records) throws StorageException {
-        if (failed) {
-            throw new StorageException("an earlier write to " + file + " failed: it takes no more until a restart");
-        }
+    void write(List<Value> records) throws IOException, StorageException {
         if (records.isEmpty()) {
             return;
         }
-        // set before and cleared after the write, so that any exception leaves the store failed
-        failed = true;
         byte[] payload = ValueCodec.encode(records.get(records.size() - 1));
         if (payload.length > BLOCK - HEADER) {
             throw new StorageException("a record of " + payload.length + " bytes for " + file + ": the most is "
                     + (BLOCK - HEADER) + "; keep large records in a journal");
         }
-        try {
-            FileBytes.write(channel, position(1 - newestSlot), block(sequence + 1, payload));
-            channel.force(false);
-        } catch (IOException e) {
-            throw new StorageException("cannot write " + file, e);
-        }
+        FileBytes.write(channel, position(1 - newestSlot), block(sequence + 1, payload));
+        channel.force(false);
         sequence++;
         newestSlot = 1 - newestSlot;
-        failed = false;
-    }
-
-    @Override
-    public long copy() {
-        return copy;
-    }
-
-    @Override
-    public void close() {
-        FileBytes.close(channel);
     }
 }

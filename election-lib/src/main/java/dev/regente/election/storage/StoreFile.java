@@ -1,0 +1,77 @@
+package dev.regente.election.storage;
+
+import dev.regente.election.files.FileBytes;
+import dev.regente.election.kernel.Value;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A store in one file of a data directory. It is read once, when it is opened, and takes no more writes after one has failed. */
+abstract class StoreFile implements Store {
+    final Path file;
+    FileChannel channel;
+    /** Set by the directory that contains the file. */
+    long copy;
+
+    private List<Value> restored = List.of();
+    private boolean failed;
+
+    StoreFile(Path file, FileChannel channel) {
+        this.file = file;
+        this.channel = channel;
+    }
+
+    /** Reads the records of the file, and makes sure that they are on the disk. */
+    abstract List<Value> load() throws IOException, StorageException;
+
+    /** Writes these records, durable on return. */
+    abstract void write(List<Value> records) throws IOException, StorageException;
+
+    /** Loads the records for {@link #takeRestored}, and closes the file if that fails. */
+    final void restore() throws StorageException {
+        boolean loaded = false;
+        try {
+            restored = load();
+            loaded = true;
+        } catch (IOException e) {
+            throw new StorageException("cannot read " + file, e);
+        } finally {
+            if (!loaded) {
+                close();
+            }
+        }
+    }
+
+    @Override
+    public List<Value> takeRestored() {
+        List<Value> taken = restored;
+        restored = List.of();
+        return taken;
+    }
+
+    @Override
+    public void append(List<Value> records) throws StorageException {
+        if (failed) {
+            throw new StorageException("an earlier write to " + file + " failed: it takes no more until a restart");
+        }
+        // set before and cleared after the write, so that any exception leaves the store failed
+        failed = true;
+        try {
+            write(records);
+        } catch (IOException e) {
+            throw new StorageException("cannot write " + file, e);
+        }
+        failed = false;
+    }
+
+    @Override
+    public long copy() {
+        return copy;
+    }
+
+    @Override
+    public void close() {
+        FileBytes.close(channel);
+    }
+}
