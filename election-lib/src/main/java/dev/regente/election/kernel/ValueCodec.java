@@ -106,24 +106,19 @@ public final class ValueCodec {
             throw new IllegalArgumentException("nested deeper than " + MAX_DEPTH);
         }
         int tag = in.get();
-        switch (tag) {
+        return switch (tag) {
             case NUM -> {
                 long zigzag = readLong(in);
-                return new Value.Num((zigzag >>> 1) ^ -(zigzag & 1));
+                yield new Value.Num((zigzag >>> 1) ^ -(zigzag & 1));
             }
-            case TEXT -> {
-                return new Value.Text(new String(readBytes(in), StandardCharsets.UTF_8));
-            }
-            case BYTES -> {
-                return Value.Bytes.over(readBytes(in));
-            }
+            case TEXT -> new Value.Text(new String(readBytes(in), StandardCharsets.UTF_8));
+            case BYTES -> Value.Bytes.over(readBytes(in));
             case SEQ -> {
-                int size = readSize(in);
                 List<Value> items = new ArrayList<>();
-                for (int i = 0; i < size; i++) {
+                for (int left = readSize(in); left > 0; left--) {
                     items.add(read(in, depth + 1));
                 }
-                return new Value.Seq(items);
+                yield new Value.Seq(items);
             }
             case REC -> {
                 String name = new String(readBytes(in), StandardCharsets.UTF_8);
@@ -133,10 +128,10 @@ public final class ValueCodec {
                     names.add(new String(readBytes(in), StandardCharsets.UTF_8));
                     values.add(read(in, depth + 1));
                 }
-                return new Value.Rec(name, SortedFields.of(names, values));
+                yield new Value.Rec(name, SortedFields.of(names, values));
             }
             default -> throw new IllegalArgumentException("no value starts with the byte " + tag);
-        }
+        };
     }
 
     private static void writeBytes(byte[] bytes, Out out) {

@@ -5,12 +5,7 @@ import dev.regente.election.Lead;
 import java.time.Duration;
 
 /** The JMX view of one election. */
-final class ElectionBean implements ElectionMXBean {
-    private final Election election;
-
-    ElectionBean(Election election) {
-        this.election = election;
-    }
+record ElectionBean(Election election) implements ElectionMXBean {
 
     @Override
     public String getCluster() {

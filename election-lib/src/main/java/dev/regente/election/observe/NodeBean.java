@@ -7,14 +7,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /** The JMX view of a node with many elections. */
-final class NodeBean implements ElectionNodeMXBean {
+record NodeBean(ElectionNode node) implements ElectionNodeMXBean {
     private static final String NOT_OPEN = "not-open";
-
-    private final ElectionNode node;
-
-    NodeBean(ElectionNode node) {
-        this.node = node;
-    }
 
     @Override
     public String getCluster() {

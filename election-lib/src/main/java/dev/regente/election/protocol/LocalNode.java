@@ -87,11 +87,6 @@ public final class LocalNode {
         findOthers();
     }
 
-    /** The configuration that is durable here. */
-    public Configuration.Id stored() {
-        return stored;
-    }
-
     /** Names this configuration in all messages from now on, because it is durable. */
     public void setStored(Configuration.Id configuration) {
         stored = configuration;

@@ -17,22 +17,14 @@ import org.jspecify.annotations.Nullable;
  * begins by making the copies equal: the first wins if it is ahead, which completes an interrupted change or restores a deleted second copy;
  * otherwise the second wins. Two changes with one number, which a deleted first copy allows, therefore never both succeed.
  */
-final class LeaseSlots implements SlotStore {
+record LeaseSlots(Leases leases, LeaseNames names) implements SlotStore {
     private static final String SLOTS = "slots";
-
-    private final Leases leases;
-    private final LeaseNames names;
 
     /** Two Leases with the same content. */
     private record Copies(Lease first, Lease second) {
         JsonNode row(String name) {
             return second.annotation(SLOTS).path("rows").path(name);
         }
-    }
-
-    LeaseSlots(Leases leases, LeaseNames names) {
-        this.leases = leases;
-        this.names = names;
     }
 
     @Override
