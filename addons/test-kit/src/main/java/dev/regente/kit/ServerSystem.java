@@ -20,7 +20,6 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -74,11 +73,6 @@ record ServerSystem(
             @Override
             public LeaderView leaderView() {
                 return election.leaderView();
-            }
-
-            @Override
-            public Optional<NodeId> leader(World world) {
-                return election.leader(world);
             }
 
             @Override

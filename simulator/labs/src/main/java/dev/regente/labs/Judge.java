@@ -13,9 +13,11 @@ import dev.regente.sim.election.AlgorithmRun;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemRun.Purpose;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.stats.RunReport;
 import dev.regente.sim.view.ViewFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -182,7 +184,7 @@ record Judge(Lab lab, KernelFactory kernels) {
         if (test.leader() == Lab.Leader.LOWEST && !leader.equals(runningNodes.lowest())) {
             return "leader: node " + leader + " leads, and node " + runningNodes.lowest() + " is the lowest that runs";
         }
-        long sent = messages(outcome);
+        long sent = RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
         if (test.messages() >= 0 && sent > test.messages()) {
             return "messages: " + sent + " were sent, and " + test.messages() + " are enough";
         }
@@ -193,16 +195,6 @@ record Judge(Lab lab, KernelFactory kernels) {
             return "no node waits for a random time: give a timer a range, or call choose";
         }
         return null;
-    }
-
-    private static long messages(ScenarioRun.Outcome outcome) {
-        long sent = 0;
-        for (Map.Entry<String, Traffic.Count> type : outcome.traffic().byType().entrySet()) {
-            if (outcome.purposes().get(type.getKey()) != SystemRun.Purpose.LIVENESS) {
-                sent += type.getValue().sent();
-            }
-        }
-        return sent;
     }
 
     /** Records which nodes run at the end of a run. */

@@ -40,11 +40,6 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     }
 
     @Override
-    public Map<String, Set<Assumption>> claims(Scenario scenario) {
-        return claims;
-    }
-
-    @Override
     public Program program(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean oracle = cluster.detector().oracle();

@@ -49,11 +49,6 @@ public record PaperAlgorithm(
     }
 
     @Override
-    public Map<String, Set<Assumption>> claims(Scenario scenario) {
-        return claims;
-    }
-
-    @Override
     public Program program(Scenario scenario) {
         return new PaperProgram(scenario);
     }

@@ -37,22 +37,16 @@ public interface SimulatedAlgorithm {
     SystemRun.Purpose purpose(Object message);
 
     /** Returns how many node ids a message carries, for the bit complexity; 0 where that has no meaning. */
-    default int ids(Object message) {
-        return 0;
-    }
+    int ids(Object message);
 
     /**
      * Returns the properties that the algorithm claims to have, each with the assumptions that it needs; see {@code
      * docs/simulator/scenario-format.md} for the names. A property that is not listed is never claimed.
      */
-    default Map<String, Set<Assumption>> claims(Scenario scenario) {
-        return Map.of();
-    }
+    Map<String, Set<Assumption>> claims();
 
     /** Whether the kernels use an oracle that reports which nodes are down ({@code cluster.detector}). */
-    default boolean takesDetector() {
-        return false;
-    }
+    boolean takesDetector();
 
     /** Returns what the algorithm adds to the final report, such as {@code phases}. */
     default Map<String, Object> report(World world) {

@@ -100,13 +100,9 @@ public final class Story implements Checker {
     }
 
     /** A sentence of the story. */
-    private static final class Line {
-        final int event;
-        final StringBuilder text;
-
+    private record Line(int event, StringBuilder text) {
         Line(int event, String text) {
-            this.event = event;
-            this.text = new StringBuilder(text);
+            this(event, new StringBuilder(text));
         }
     }
 

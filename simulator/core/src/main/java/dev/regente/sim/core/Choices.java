@@ -1,6 +1,7 @@
 package dev.regente.sim.core;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,12 +89,7 @@ public final class Choices {
 
     /** The stream with this label; the same object at every call. Keep a reference where choices are frequent. */
     public Stream stream(String label) {
-        Stream stream = streams.get(label);
-        if (stream == null) {
-            stream = new Stream(label);
-            streams.put(label, stream);
-        }
-        return stream;
+        return streams.computeIfAbsent(label, Stream::new);
     }
 
     /** A stream that is used once in a run and not kept. */
@@ -301,8 +297,8 @@ public final class Choices {
         public void add(int label, long offset) {
             if (size == offsets.length) {
                 int capacity = Math.addExact(size, size);
-                labelAt = java.util.Arrays.copyOf(labelAt, capacity);
-                offsets = java.util.Arrays.copyOf(offsets, capacity);
+                labelAt = Arrays.copyOf(labelAt, capacity);
+                offsets = Arrays.copyOf(offsets, capacity);
             }
             labelAt[size] = label;
             offsets[size++] = offset;

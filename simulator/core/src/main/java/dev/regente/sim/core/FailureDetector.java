@@ -20,14 +20,4 @@ public record FailureDetector(boolean oracle, long withinNanos, long accurateFro
             throw new IllegalArgumentException("the detection time must be greater than 0, not " + withinNanos);
         }
     }
-
-    /** An oracle that reports every end within this time, and is never wrong. */
-    public static FailureDetector perfect(long withinNanos) {
-        return new FailureDetector(true, withinNanos, 0);
-    }
-
-    /** An oracle that is perfect from this moment on; before it also suspects running processes. */
-    public static FailureDetector eventuallyPerfect(long withinNanos, long accurateFromNanos) {
-        return new FailureDetector(true, withinNanos, accurateFromNanos);
-    }
 }

@@ -1,24 +1,18 @@
 package dev.regente.sim.core;
 
-/** A node's monotonic clock: virtual time with an offset and a slightly wrong rate. Exact in integers. */
-final class NodeClock {
+/**
+ * A node's monotonic clock: virtual time with an offset and a slightly wrong rate. Exact in integers.
+ *
+ * @param nanosBeforeZero how long before time zero the drift began
+ */
+record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
     private static final long BILLION = 1_000_000_000L;
 
     /** A clock that shows virtual time. */
     static final NodeClock PERFECT = new NodeClock(0, 0);
 
-    private final long offset;
-    private final long driftPpb;
-    private final long nanosBeforeZero; // how long before time zero the drift began
-
     NodeClock(long offset, long driftPpb) {
         this(offset, driftPpb, 0);
-    }
-
-    private NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
-        this.offset = offset;
-        this.driftPpb = driftPpb;
-        this.nanosBeforeZero = nanosBeforeZero;
     }
 
     /** This clock set forward by {@code nanos}; back for a negative number. */

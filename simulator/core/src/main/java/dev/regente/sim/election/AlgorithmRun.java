@@ -1,6 +1,5 @@
 package dev.regente.sim.election;
 
-import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.algorithm.paper.Measured;
@@ -30,7 +29,6 @@ public final class AlgorithmRun implements SystemRun, Checker {
     private final SimulatedAlgorithm algorithm;
     private final Program program;
     private final LeaderView view;
-    private final Map<String, Set<Assumption>> claims;
     private final Map<String, Purpose> purposes = new TreeMap<>();
     private final Map<String, Mean> measured = new TreeMap<>();
     private final long warmUpNanos;
@@ -55,7 +53,6 @@ public final class AlgorithmRun implements SystemRun, Checker {
         this.algorithm = algorithm;
         this.program = algorithm.program(scenario);
         this.view = new LeaderView(scenario.cluster().initialLeader());
-        this.claims = algorithm.claims(scenario);
         this.warmUpNanos = scenario.warmUpNanos();
     }
 
@@ -76,7 +73,9 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public List<Checker> checkers() {
-        return claims.containsKey("one-leader-per-term") ? List.of(this, new ElectionChecks(false)) : List.of(this);
+        return algorithm.claims().containsKey("one-leader-per-term")
+                ? List.of(this, new ElectionChecks(false))
+                : List.of(this);
     }
 
     @Override
@@ -103,7 +102,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public Optional<Map<String, Set<Assumption>>> claims() {
-        return Optional.of(claims);
+        return Optional.of(algorithm.claims());
     }
 
     @Override
@@ -124,11 +123,6 @@ public final class AlgorithmRun implements SystemRun, Checker {
     @Override
     public LeaderView leaderView() {
         return view;
-    }
-
-    @Override
-    public Optional<NodeId> leader(World world) {
-        return Optional.ofNullable(view.leader(world));
     }
 
     @Override

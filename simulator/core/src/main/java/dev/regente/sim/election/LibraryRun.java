@@ -13,7 +13,6 @@ import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
-import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.World;
@@ -123,19 +122,9 @@ final class LibraryRun implements SystemRun {
 
     /** Checks only until the members change, which a person may do at any moment. */
     private Checker withFixedMembers(Checker checker) {
-        return new Checker() {
-            @Override
-            public void after(Occurrence occurrence, World world) {
-                if (hasFixedMembers) {
-                    checker.after(occurrence, world);
-                }
-            }
-
-            @Override
-            public void atEnd(World world) {
-                if (hasFixedMembers) {
-                    checker.atEnd(world);
-                }
+        return (occurrence, world) -> {
+            if (hasFixedMembers) {
+                checker.after(occurrence, world);
             }
         };
     }
@@ -209,11 +198,6 @@ final class LibraryRun implements SystemRun {
     @Override
     public LeaderView leaderView() {
         return view;
-    }
-
-    @Override
-    public Optional<NodeId> leader(World world) {
-        return Optional.ofNullable(view.leader(world));
     }
 
     @Override

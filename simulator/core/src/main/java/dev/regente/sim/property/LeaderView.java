@@ -239,12 +239,7 @@ public final class LeaderView implements Checker {
 
     /** Whether a running node follows a leader that is down. */
     public boolean isDeadLeaderFollowed() {
-        for (NodeId leader : followers.keySet()) {
-            if (!views.containsKey(leader)) {
-                return true;
-            }
-        }
-        return false;
+        return !views.keySet().containsAll(followers.keySet());
     }
 
     /** The number of elections so far. */

@@ -155,15 +155,13 @@ final class RandomFaults {
     private Chaos drawKind() {
         int drawn = choices.choose(
                 weights.values().stream().mapToInt(Integer::intValue).sum());
-        Chaos kind = weights.firstKey();
         for (Map.Entry<Chaos, Integer> each : weights.entrySet()) {
-            if (drawn < 0) {
-                break;
-            }
-            kind = each.getKey();
             drawn -= each.getValue();
+            if (drawn < 0) {
+                return each.getKey();
+            }
         }
-        return kind;
+        return weights.lastKey();
     }
 
     private NodeId anyNode() {

@@ -50,7 +50,7 @@ public interface SystemRun {
 
     /** The present leader, for faults that hit the leader; empty if there is none or it is not clear. */
     default Optional<NodeId> leader(World world) {
-        return Optional.empty();
+        return Optional.ofNullable(leaderView().leader(world));
     }
 
     /**

@@ -37,10 +37,6 @@ public record Detector(Kind kind, long accurateFromNanos) {
 
     /** Converts to the engine's failure detector. */
     public FailureDetector inEngine(long timeoutNanos) {
-        return switch (kind) {
-            case TIMEOUT -> FailureDetector.CONNECTIONS;
-            case PERFECT -> FailureDetector.perfect(timeoutNanos);
-            case EVENTUALLY_PERFECT -> FailureDetector.eventuallyPerfect(timeoutNanos, accurateFromNanos);
-        };
+        return oracle() ? new FailureDetector(true, timeoutNanos, accurateFromNanos) : FailureDetector.CONNECTIONS;
     }
 }

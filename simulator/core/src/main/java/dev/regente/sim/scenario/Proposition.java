@@ -38,36 +38,25 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     static {
         // propositions about a state
-        SIGNATURES.put("leads", new Signature(1, Kind.NODE));
-        SIGNATURES.put("follows", new Signature(2, Kind.NODE, Kind.NODE));
-        SIGNATURES.put("disagree", new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE));
-        SIGNATURES.put("leaderless", new Signature(1, Kind.NODE));
-        SIGNATURES.put("up", new Signature(1, Kind.NODE));
-        SIGNATURES.put("agreed-leader", new Signature(0, Kind.NODE));
-        SIGNATURES.put("no-leader", new Signature(0));
-        SIGNATURES.put("two-self-styled-leaders", new Signature(0));
-        SIGNATURES.put("conflicting-views", new Signature(0));
-        SIGNATURES.put("dead-leader-followed", new Signature(0));
-        SIGNATURES.put("lead-without-term", new Signature(0));
-        SIGNATURES.put("lead-without-end", new Signature(0));
-        SIGNATURES.put("suspects", new Signature(2, Kind.NODE, Kind.NODE));
-        SIGNATURES.put("suspicions", new Signature(2, Kind.NODE, Kind.COUNT));
-        SIGNATURES.put("leader-changes", new Signature(1, Kind.COUNT));
-        SIGNATURES.put("messages", new Signature(2, Kind.TYPE, Kind.COUNT));
+        define(new Signature(0), "no-leader", "two-self-styled-leaders", "conflicting-views", "dead-leader-followed");
+        define(new Signature(0), "one-view", "lead-without-term", "lead-without-end");
+        define(new Signature(0, Kind.NODE), "agreed-leader");
+        define(new Signature(1, Kind.NODE), "leads", "leaderless", "up");
+        define(new Signature(2, Kind.NODE, Kind.NODE), "follows", "suspects");
+        define(new Signature(4, Kind.NODE, Kind.NODE, Kind.NODE, Kind.NODE), "disagree");
+        // propositions about what has happened so far
+        define(new Signature(0), "stale-write-accepted", "stale-write-refused", "no-stale-writes");
+        define(new Signature(1, Kind.COUNT), "leader-changes");
+        define(new Signature(2, Kind.NODE, Kind.COUNT), "suspicions");
+        define(new Signature(2, Kind.TYPE, Kind.COUNT), "messages");
         // propositions about an event
-        SIGNATURES.put("elected", new Signature(0, Kind.NODE));
-        SIGNATURES.put("revoked", new Signature(0, Kind.NODE));
-        SIGNATURES.put("suspected", new Signature(0, Kind.NODE));
-        SIGNATURES.put("trusted", new Signature(0, Kind.NODE));
-        SIGNATURES.put("crashed", new Signature(0, Kind.NODE));
-        SIGNATURES.put("started", new Signature(0, Kind.NODE));
-        SIGNATURES.put("sent", new Signature(1, Kind.TYPE, Kind.LINK));
-        SIGNATURES.put("received", new Signature(1, Kind.TYPE, Kind.LINK));
-        SIGNATURES.put("explained", new Signature(1, Kind.KEY));
-        SIGNATURES.put("stale-write-accepted", new Signature(0));
-        SIGNATURES.put("stale-write-refused", new Signature(0));
-        SIGNATURES.put("one-view", new Signature(0));
-        SIGNATURES.put("no-stale-writes", new Signature(0));
+        define(new Signature(0, Kind.NODE), "elected", "revoked", "suspected", "trusted", "crashed", "started");
+        define(new Signature(1, Kind.TYPE, Kind.LINK), "sent", "received");
+        define(new Signature(1, Kind.KEY), "explained");
+    }
+
+    private static void define(Signature signature, String... names) {
+        List.of(names).forEach(name -> SIGNATURES.put(name, signature));
     }
 
     private static final List<String> CHECKS = List.of(
@@ -114,12 +103,9 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
             throw new IllegalArgumentException("unknown property \"" + name + "\"" + SimilarWord.hint(name, names())
                     + " (known: " + String.join(", ", names()) + ")");
         }
-        List<String> arguments = new ArrayList<>();
-        if (matcher.group(3) != null) {
-            for (String argument : matcher.group(3).strip().split("[\\s,]+")) {
-                arguments.add(argument);
-            }
-        }
+        List<String> arguments = matcher.group(3) == null
+                ? List.of()
+                : List.of(matcher.group(3).strip().split("[\\s,]+"));
         if (arguments.size() < signature.needed()
                 || arguments.size() > signature.kinds().size()) {
             throw new IllegalArgumentException(name + " takes " + expected(signature) + ", not " + arguments);
@@ -134,10 +120,9 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         if (signature.kinds().isEmpty()) {
             return "nothing in brackets";
         }
-        List<String> words = new ArrayList<>();
-        for (Kind kind : signature.kinds()) {
-            words.add("a " + kind.name().toLowerCase(Locale.ROOT));
-        }
+        List<String> words = signature.kinds().stream()
+                .map(kind -> "a " + kind.name().toLowerCase(Locale.ROOT))
+                .toList();
         String optional = signature.needed() < signature.kinds().size() ? " (the last may be left out)" : "";
         return String.join(" and ", words) + optional;
     }

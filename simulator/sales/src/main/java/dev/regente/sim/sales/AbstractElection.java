@@ -178,8 +178,8 @@ final class AbstractElection implements Program, SystemRun {
             }
             case END_LEAD -> endLead(sim, node);
             case PROPOSE -> propose(sim);
-            case READ -> sim.ask(servingNode(sim), PART, new ReplicaAsk.ConfirmRead(++requests));
-            case HAND_OFF -> sim.ask(servingNode(sim), PART, new ReplicaAsk.PrepareHandOff(node));
+            case READ -> sim.ask(NodesRun.chooseNode(sim, draw), PART, new ReplicaAsk.ConfirmRead(++requests));
+            case HAND_OFF -> sim.ask(NodesRun.chooseNode(sim, draw), PART, new ReplicaAsk.PrepareHandOff(node));
             case CRASH -> {
                 sim.crash(node, draw.choose(2) == 1);
                 failed.remove(node);
@@ -229,17 +229,6 @@ final class AbstractElection implements Program, SystemRun {
         return world.nodes().get(draw.choose(world.nodes().size()));
     }
 
-    /** Returns a serving node if there is one; sometimes any node. */
-    private NodeId servingNode(Simulation sim) {
-        List<NodeId> serving = new ArrayList<>();
-        for (NodeId node : sim.nodes()) {
-            if (sim.isUp(node) && sim.kernel(node, PART, ReplicaKernel.class).serves()) {
-                serving.add(node);
-            }
-        }
-        return serving.isEmpty() || draw.choose(8) == 7 ? anyNode() : serving.get(draw.choose(serving.size()));
-    }
-
     private long drawDuration() {
         return draw.between(0, storm.lastingMicros()) * MICRO;
     }
@@ -262,7 +251,7 @@ final class AbstractElection implements Program, SystemRun {
 
     private void propose(Simulation sim) {
         long value = values > 0 && draw.choose(4) == 3 ? 1 + draw.choose((int) values) : ++values;
-        propose(sim, servingNode(sim), value);
+        propose(sim, NodesRun.chooseNode(sim, draw), value);
     }
 
     private void propose(Simulation sim, NodeId node, long value) {

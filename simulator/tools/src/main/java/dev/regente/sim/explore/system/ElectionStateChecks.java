@@ -73,15 +73,14 @@ public final class ElectionStateChecks implements StateChecks {
 
     @Override
     public boolean concerns(Step step) {
-        if (step.kind() == Step.Kind.CRASH || step.kind() == Step.Kind.WIPE || step.kind() == Step.Kind.RETURN) {
-            return true;
-        }
-        for (Notice notice : step.notices()) {
-            if (notice instanceof ElectionNotice.Elected || notice instanceof ElectionNotice.Revoked) {
-                return true;
-            }
-        }
-        return false;
+        return endsProcess(step)
+                || step.notices().stream()
+                        .anyMatch(notice ->
+                                notice instanceof ElectionNotice.Elected || notice instanceof ElectionNotice.Revoked);
+    }
+
+    private static boolean endsProcess(Step step) {
+        return step.kind() == Step.Kind.CRASH || step.kind() == Step.Kind.WIPE || step.kind() == Step.Kind.RETURN;
     }
 
     /** Checks that a voter never acknowledges a lower term than before; earlier acknowledgements are on its disk. */
@@ -105,7 +104,7 @@ public final class ElectionStateChecks implements StateChecks {
     public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
         Memory now = new Memory(new TreeMap<>(((Memory) memory).held()), new TreeMap<>(((Memory) memory).open()));
         NodeId node = step.node();
-        if (step.kind() == Step.Kind.CRASH || step.kind() == Step.Kind.WIPE || step.kind() == Step.Kind.RETURN) {
+        if (endsProcess(step)) {
             now.open().remove(node);
         }
         for (Notice notice : step.notices()) {
