@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /**
  * One direction of a {@link FaultProxy}: the faults of the bytes that travel this way, on all its connections. Faults
@@ -97,33 +98,29 @@ public final class Direction {
 
     /** Returns the number of bytes that have passed this way. */
     public long passed() {
-        lock.lock();
-        try {
-            return passed;
-        } finally {
-            lock.unlock();
-        }
+        return locked(() -> passed);
     }
 
     /** Whether an open connection has lost bytes this way. */
     boolean hasLost() {
+        return locked(() -> pipes.stream().anyMatch(Pipe::hasLost));
+    }
+
+    private <T> T locked(Supplier<T> work) {
         lock.lock();
         try {
-            return pipes.stream().anyMatch(Pipe::hasLost);
+            return work.get();
         } finally {
             lock.unlock();
         }
     }
 
     private Direction change(Runnable what) {
-        lock.lock();
-        try {
+        return locked(() -> {
             what.run();
             changed.signalAll();
             return this;
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 
     void close() {
@@ -140,15 +137,10 @@ public final class Direction {
 
     /** Returns the time, as in {@link System#nanoTime}, at which data that arrives now may be forwarded. */
     long dueNanos() {
-        lock.lock();
-        try {
-            long delay = mostDelayNanos == leastDelayNanos
-                    ? leastDelayNanos
-                    : random.nextLong(leastDelayNanos, mostDelayNanos + 1);
-            return System.nanoTime() + delay;
-        } finally {
-            lock.unlock();
-        }
+        long delay = locked(() -> mostDelayNanos == leastDelayNanos
+                ? leastDelayNanos
+                : random.nextLong(leastDelayNanos, mostDelayNanos + 1));
+        return System.nanoTime() + delay;
     }
 
     /** Waits until this direction is not cut. Returns false if it was closed. */
@@ -197,8 +189,7 @@ public final class Direction {
     record Verdict(Fate fate, int bytes, long pauseNanos) {}
 
     Verdict decide(Pipe pipe, int offered) {
-        lock.lock();
-        try {
+        return locked(() -> {
             if (blackHole) {
                 // under the lock, so that the next heal resets the connection
                 pipe.markLost();
@@ -221,8 +212,6 @@ public final class Direction {
             }
             passed += bytes;
             return new Verdict(fate, bytes, pause);
-        } finally {
-            lock.unlock();
-        }
+        });
     }
 }

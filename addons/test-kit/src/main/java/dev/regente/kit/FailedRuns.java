@@ -52,21 +52,22 @@ final class FailedRuns {
         return LauncherCommand.of(place, "sim", "replay", file.toString());
     }
 
-    /** Reads the run in this file. */
-    static RunFile load(Path path) {
-        try {
-            return RunFiles.load(path);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the run " + path, e);
-        }
-    }
-
     /** Repeats a saved run, prints its trace, and throws an AssertionError if the run fails again. */
     static void replay(ScenarioRun run, RunFile file) {
         Replay.Result again = Replay.of(run, file, System.out::println);
         again.differences().forEach(System.out::println);
         if (!again.outcome().held()) {
             throw new AssertionError(again.outcome().firstFailure());
+        }
+    }
+
+    /** Returns the recorded run that {@code -Dregente.replay} names; null if the property is not set. */
+    static RunFile requested() {
+        String name = System.getProperty("regente.replay", "");
+        try {
+            return name.isBlank() ? null : RunFiles.load(Path.of(name));
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the run " + Path.of(name), e);
         }
     }
 }

@@ -3,9 +3,11 @@ package dev.regente.kit;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The network of a cluster on this machine, whose nodes are numbered from 1, with a {@link FaultProxy} between any two:
@@ -70,10 +72,15 @@ public final class FaultyNetwork implements AutoCloseable {
 
     /** Returns the direction from node {@code from} to node {@code to}. */
     public Direction link(int from, int to) {
-        if (checked(from) == checked(to)) {
-            throw new IllegalArgumentException("node " + from + " has no link with itself");
+        FaultProxy proxy = between(from, to);
+        return from > to ? proxy.toTarget() : proxy.toCaller();
+    }
+
+    private FaultProxy between(int one, int other) {
+        if (checked(one) == checked(other)) {
+            throw new IllegalArgumentException("node " + one + " has no link with itself");
         }
-        return from > to ? proxies[from][to].toTarget() : proxies[to][from].toCaller();
+        return proxies[Math.max(one, other)][Math.min(one, other)];
     }
 
     /** Cuts everything that the others send to this node. */
@@ -94,10 +101,7 @@ public final class FaultyNetwork implements AutoCloseable {
 
     /** Resets the connections between these two nodes. */
     public void reset(int one, int other) {
-        if (checked(one) == checked(other)) {
-            throw new IllegalArgumentException("node " + one + " has no link with itself");
-        }
-        proxies[Math.max(one, other)][Math.min(one, other)].reset();
+        between(one, other).reset();
     }
 
     /** Ends all faults. */
@@ -118,25 +122,11 @@ public final class FaultyNetwork implements AutoCloseable {
         return node;
     }
 
-    private List<Integer> others(int node) {
-        List<Integer> others = new ArrayList<>();
-        for (int other = 1; other <= nodes; other++) {
-            if (other != checked(node)) {
-                others.add(other);
-            }
-        }
-        return others;
+    private IntStream others(int node) {
+        return IntStream.rangeClosed(1, nodes).filter(other -> other != checked(node));
     }
 
-    private List<FaultProxy> all() {
-        List<FaultProxy> all = new ArrayList<>();
-        for (FaultProxy[] row : proxies) {
-            for (FaultProxy proxy : row) {
-                if (proxy != null) {
-                    all.add(proxy);
-                }
-            }
-        }
-        return all;
+    private Stream<FaultProxy> all() {
+        return Stream.of(proxies).flatMap(Stream::of).filter(Objects::nonNull);
     }
 }

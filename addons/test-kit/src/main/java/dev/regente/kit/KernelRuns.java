@@ -9,7 +9,6 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -50,11 +49,10 @@ public final class KernelRuns {
 
     /** Returns whether {@code -Dregente.replay=FILE} is set. Repeats the run in that file if it is of this kernel. */
     private boolean replayIfRequested() {
-        String name = System.getProperty("regente.replay");
-        if (name == null || name.isBlank()) {
+        RunFile file = FailedRuns.requested();
+        if (file == null) {
             return false;
         }
-        RunFile file = FailedRuns.load(Path.of(name));
         if (!replayed
                 && file.scenario()
                         .cluster()

@@ -14,7 +14,6 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,11 +143,10 @@ public final class SimulatedCluster {
         }
         ServerSystem system = new ServerSystem(
                 server, fromElection, toElection, asksFirst, Set.copyOf(keptLast), List.copyOf(checks), clients);
-        String replay = System.getProperty("regente.replay");
-        if (replay != null && !replay.isBlank()) {
-            RunFile file = FailedRuns.load(Path.of(replay));
-            if (file.scenario().system().equals(system.name())) {
-                FailedRuns.replay(new ScenarioRun(system, file.scenario()), file);
+        RunFile recorded = FailedRuns.requested();
+        if (recorded != null) {
+            if (recorded.scenario().system().equals(system.name())) {
+                FailedRuns.replay(new ScenarioRun(system, recorded.scenario()), recorded);
             }
             return;
         }
