@@ -7,7 +7,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.core.env.Environment;
 
 /** The database of the application, which is its only one or the one that is {@code @Primary}, and Regente's connections to it. */
@@ -19,7 +18,7 @@ final class ApplicationDatabase implements AutoCloseable {
     ApplicationDatabase(ObjectProvider<DataSource> databases, Environment environment) {
         this.databases = databases;
         this.wantsOwn = new NodeSettings(environment)
-                .read("regente.own-connections", Bindable.of(Boolean.class))
+                .read("regente.own-connections", Boolean.class)
                 .orElse(true);
     }
 

@@ -69,7 +69,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     }
 
     /** A bean of a scope such as {@code refresh} has two names: the public one of its proxy, and that of the proxy's target. */
-    private static String publicName(String name) {
+    static String publicName(String name) {
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
 

@@ -10,7 +10,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.context.LifecycleAutoConfiguration;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -32,7 +31,7 @@ public class ComponentsAutoConfiguration {
         DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {
             DefaultLifecycleProcessor processor = new ComponentFinder.Processor(beans);
             processor.setTimeoutPerShutdownPhase(new NodeSettings(environment)
-                    .read("spring.lifecycle.timeout-per-shutdown-phase", Bindable.of(Duration.class))
+                    .read("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
                     .orElse(Duration.ofSeconds(30))
                     .toMillis());
             return processor;
@@ -41,9 +40,7 @@ public class ComponentsAutoConfiguration {
 
     @Bean
     static ComponentFinder regenteComponentFinder(ConfigurableApplicationContext context) {
-        List<String> ids = new NodeSettings(context.getEnvironment())
-                .read("regente.listeners", Bindable.listOf(String.class))
-                .orElse(List.of());
+        List<String> ids = new NodeSettings(context.getEnvironment()).list("regente.listeners");
         return new ComponentFinder(context, ids);
     }
 

@@ -37,15 +37,8 @@ public final class CurrentSlot {
         return Optional.ofNullable(SLOT.get() == null ? GIVEN.get() : SLOT.get());
     }
 
-    static void set(Instant slot) {
-        SLOT.set(slot);
-    }
-
-    static void clear() {
-        SLOT.remove();
-    }
-
-    static void restore(@Nullable Instant slot) {
+    /** Sets the slot of this thread; null removes it. */
+    static void set(@Nullable Instant slot) {
         if (slot == null) {
             SLOT.remove();
         } else {

@@ -15,11 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.core.env.Environment;
 
 /** Applies the properties of the tables to the election, and to slots and guards, which exist without an election of the starter too. */
-final class DatabaseSettings {
+record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
     /** Where an application names the schema of its own tables, and so of those that its migrations create for Regente. */
     private static final List<String> APPLICATION_SCHEMAS =
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
@@ -28,14 +27,8 @@ final class DatabaseSettings {
     /** Names the rows with which own connections are checked. */
     private static final String CHECK = "regente-connection-check";
 
-    private final ApplicationDatabase database;
-    private final Environment environment;
-    private final NodeSettings settings;
-
     DatabaseSettings(Environment environment, ApplicationDatabase database) {
-        this.database = database;
-        this.environment = environment;
-        this.settings = new NodeSettings(environment);
+        this(new NodeSettings(environment), database);
     }
 
     /** Returns the lease store. The application's election and those of its job groups use one connection each. */
@@ -111,25 +104,22 @@ final class DatabaseSettings {
     }
 
     Duration fenceTimeout() {
-        return settings.read("regente.fence-timeout", Bindable.of(Duration.class))
-                .orElse(Duration.ofSeconds(5));
+        return settings.read("regente.fence-timeout", Duration.class).orElse(Duration.ofSeconds(5));
     }
 
     private Optional<String> schema() {
-        return settings.read("regente.schema", Bindable.of(String.class)).filter(name -> !name.isBlank());
+        return settings.read("regente.schema", String.class).filter(name -> !name.isBlank());
     }
 
     private boolean createsTables() {
-        return settings.read("regente.create-tables", Bindable.of(Boolean.class))
-                .orElse(true);
+        return settings.read("regente.create-tables", Boolean.class).orElse(true);
     }
 
     /** Of a list only the first counts: Flyway migrates that one. */
     private List<String> applicationSchemas() {
         Stream<String> migrated = APPLICATION_SCHEMAS.stream()
-                .flatMap(property -> settings.read(property, Bindable.listOf(String.class)).orElse(List.of()).stream()
-                        .limit(1));
-        return Stream.concat(migrated, Stream.of(environment.getProperty(HIBERNATE_SCHEMA, "")))
+                .flatMap(property -> settings.list(property).stream().limit(1));
+        return Stream.concat(migrated, Stream.of(settings.environment().getProperty(HIBERNATE_SCHEMA, "")))
                 .filter(name -> !name.isBlank())
                 .distinct()
                 .toList();

@@ -19,7 +19,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
@@ -173,8 +172,8 @@ public class ElectionAutoConfiguration {
             }
             builder.node(Integer.parseInt(settings.node())).peers(peers);
         }
-        settings.read("regente.max-clock-drift-ppm", Bindable.of(Long.class)).ifPresent(builder::maxClockDriftPpm);
-        if (!settings.usesLeaseStore() || settings.isGiven("regente.lease")) {
+        settings.read("regente.max-clock-drift-ppm", Long.class).ifPresent(builder::maxClockDriftPpm);
+        if (!settings.usesLeaseStore() || environment.containsProperty("regente.lease")) {
             builder.lease(properties.lease());
         }
         Path data = settings.path("regente.data", properties.data());

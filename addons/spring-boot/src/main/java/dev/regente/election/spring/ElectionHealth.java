@@ -63,12 +63,10 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
     }
 
     private static ElectionHealth of(LeaderElection election, Optional<String> trouble) {
-        return new ElectionHealth(trouble, Map.of("leader", election == null ? "none" : leader(election)));
-    }
-
-    private static String leader(LeaderElection election) {
-        Optional<NodeId> leader = election.leadership().leader();
-        return leader.map(id -> Integer.toString(id.number())).orElse("none");
+        Optional<NodeId> leader =
+                election == null ? Optional.empty() : election.leadership().leader();
+        String number = leader.map(id -> Integer.toString(id.number())).orElse("none");
+        return new ElectionHealth(trouble, Map.of("leader", number));
     }
 
     /**

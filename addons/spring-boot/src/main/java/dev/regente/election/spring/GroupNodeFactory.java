@@ -17,16 +17,15 @@ import org.springframework.core.env.Environment;
  * Builds the node for the elections of job groups. It is a cluster of its own, because a node of one election cannot take part in named
  * ones, and it opens no port: groups need no change of a firewall, and work beside instances that know nothing of them.
  */
-final class GroupNodeFactory {
+record GroupNodeFactory(
+        LeaderElection election,
+        ApplicationDatabase database,
+        ElectionProperties properties,
+        Environment environment,
+        ApplicationEligibility eligibility) {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     /** The lease of a majority is too short for a database. */
     private static final Duration LEAST_LEASE_BESIDE_MAJORITY = Duration.ofSeconds(3);
-
-    private final LeaderElection election;
-    private final ApplicationDatabase database;
-    private final ElectionProperties properties;
-    private final Environment environment;
-    private final ApplicationEligibility eligibility;
 
     private record WithoutPort(LeaseStore store) implements LeaseStore {
         @Override
@@ -51,26 +50,13 @@ final class GroupNodeFactory {
         }
     }
 
-    GroupNodeFactory(
-            LeaderElection election,
-            ApplicationDatabase database,
-            ElectionProperties properties,
-            Environment environment,
-            ApplicationEligibility eligibility) {
-        this.election = election;
-        this.database = database;
-        this.properties = properties;
-        this.environment = environment;
-        this.eligibility = eligibility;
-    }
-
     /** Returns a node that is not started; null if there is no lease store, or a mock has replaced the election. */
     @Nullable
     ElectionNode build() {
-        ElectionConfig config = election instanceof Election real ? real.config() : null;
-        if (config == null) {
+        if (!(election instanceof Election real)) {
             return null;
         }
+        ElectionConfig config = real.config();
         String cluster = config.cluster();
         LeaseStore store = config.leaseStore();
         Duration lease = config.lease();

@@ -7,12 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /** Passes the results of jobs to all {@link JobListener} beans of the application. */
-final class JobListeners implements JobListener {
-    private final ObjectProvider<JobListener> beans;
-
-    JobListeners(ObjectProvider<JobListener> beans) {
-        this.beans = beans;
-    }
+record JobListeners(ObjectProvider<JobListener> beans) implements JobListener {
 
     @Override
     public void added(String job) {

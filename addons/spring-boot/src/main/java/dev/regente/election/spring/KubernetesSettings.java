@@ -9,17 +9,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /** Applies {@code regente.kubernetes=true} to the election and to the slots. Only this class uses the optional add-on. */
-final class KubernetesSettings {
-    private final Environment environment;
+record KubernetesSettings(Environment environment) {
 
-    KubernetesSettings(Environment environment) {
+    KubernetesSettings {
         if (!ClassUtils.isPresent(
                 "dev.regente.election.kubernetes.KubernetesLeases", getClass().getClassLoader())) {
             throw new SettingException(
                     "regente.kubernetes=true needs the add-on for Kubernetes",
                     "add the dependency dev.regente:election-kubernetes");
         }
-        this.environment = environment;
     }
 
     LeaseStore leases(@Nullable String reachableAt) {

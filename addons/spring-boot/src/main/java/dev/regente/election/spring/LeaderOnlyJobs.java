@@ -175,7 +175,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
         try {
             if (method != null && method.job() != null) {
-                CurrentSlot.clear();
+                CurrentSlot.set(null);
             }
             boolean ran = runIfLeader(name, method, invocation);
             if (!ran && (method == null || !SpringSchedule.repeats(method.method()))) {
@@ -192,7 +192,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             if (method != null) {
                 method.endCall();
             }
-            CurrentSlot.restore(slot);
+            CurrentSlot.set(slot);
             work.end();
         }
         return null;
@@ -306,11 +306,6 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
                 .filter(method -> method.isRunning() && groupOf(method) == mainGroup())
                 .map(LeaderOnlyMethod::name)
                 .toList();
-    }
-
-    /** Whether no work begins, because this node is about to give up the lead. */
-    boolean isPaused() {
-        return mainGroup().work().isPaused();
     }
 
     @Override

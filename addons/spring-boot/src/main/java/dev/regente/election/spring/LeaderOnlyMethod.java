@@ -158,7 +158,7 @@ final class LeaderOnlyMethod {
         try {
             work.call();
         } finally {
-            CurrentSlot.clear();
+            CurrentSlot.set(null);
             CurrentToken.set(outerToken);
             turn.release();
         }

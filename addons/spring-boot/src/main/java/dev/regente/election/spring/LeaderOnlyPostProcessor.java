@@ -31,8 +31,6 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         implements DestructionAwareBeanPostProcessor {
     private static final long serialVersionUID = 1L;
-    /** The prefix of the name of a bean that another one stands for, since its scope is not the application. */
-    private static final String SCOPED_TARGET = "scopedTarget.";
 
     @SuppressWarnings("serial") // beans like this one are never serialized
     private final ObjectProvider<LeaderOnlyJobs> jobs;
@@ -83,7 +81,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         if (!methods.isEmpty()) {
             Object target = AopProxyUtils.getSingletonTarget(bean);
             Object called = target == null ? bean : target;
-            String name = beanName.startsWith(SCOPED_TARGET) ? beanName.substring(SCOPED_TARGET.length()) : beanName;
+            String name = ComponentFinder.publicName(beanName);
             List<LeaderOnlyMethod> withSchedule = methods.entrySet().stream()
                     .filter(each -> !SpringSchedule.annotations(each.getKey()).isEmpty())
                     .map(each -> new LeaderOnlyMethod(proxy, called, name, each.getKey(), each.getValue()))

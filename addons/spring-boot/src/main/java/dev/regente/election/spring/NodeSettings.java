@@ -6,19 +6,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
 /** Settings that Spring Boot would read otherwise than meant. */
-final class NodeSettings {
-    private final Environment environment;
-
-    NodeSettings(Environment environment) {
-        this.environment = environment;
-    }
+record NodeSettings(Environment environment) {
 
     /**
      * Returns a directory or file as the property says. Spring Boot would take {@code data} for the directory of that name on the class
@@ -34,12 +28,12 @@ final class NodeSettings {
 
     /** Whether the application's database confirms leaders. */
     boolean usesDatabase() {
-        return read("regente.database", Bindable.of(Boolean.class)).orElse(false);
+        return read("regente.database", Boolean.class).orElse(false);
     }
 
     /** Whether Kubernetes Leases confirm leaders. */
     boolean usesKubernetes() {
-        return read("regente.kubernetes", Bindable.of(Boolean.class)).orElse(false);
+        return read("regente.kubernetes", Boolean.class).orElse(false);
     }
 
     /** Whether a lease store confirms leaders, and not a majority of peers. */
@@ -54,27 +48,31 @@ final class NodeSettings {
 
     /** Returns the peers as one text; empty if there are none. In YAML they may also be a list. */
     String peers() {
-        return String.join(
-                ",", read("regente.peers", Bindable.listOf(String.class)).orElse(List.of()));
+        return String.join(",", list("regente.peers"));
     }
 
     /** Returns how long a stop of the application waits for running {@link LeaderOnly} methods. */
     Duration stopTimeout() {
-        return read("regente.stop-timeout", Bindable.of(Duration.class))
+        return read("regente.stop-timeout", Duration.class)
                 .orElse(DurationStyle.detectAndParse(ElectionProperties.STOP_TIMEOUT));
     }
 
     /** Returns the directory for the slots of jobs, or null. */
     @Nullable
     Path slots() {
-        return path(
-                "regente.slots", read("regente.slots", Bindable.of(Path.class)).orElse(null));
+        return path("regente.slots", read("regente.slots", Path.class).orElse(null));
     }
 
     /** Reads a property as Spring Boot does, which names the property in its message if the value is wrong. */
-    <T> Optional<T> read(String property, Bindable<T> type) {
-        BindResult<T> value = Binder.get(environment).bind(property, type);
-        return Optional.ofNullable(value.orElse(null));
+    <T> Optional<T> read(String property, Class<T> type) {
+        return Optional.ofNullable(Binder.get(environment).bind(property, type).orElse(null));
+    }
+
+    /** Reads a list, which may also be given as one text with commas; empty if it is not set. */
+    List<String> list(String property) {
+        return Binder.get(environment)
+                .bind(property, Bindable.listOf(String.class))
+                .orElse(List.of());
     }
 
     /**
@@ -95,11 +93,6 @@ final class NodeSettings {
                     "set spring.application.name, or regente.cluster");
         }
         return application;
-    }
-
-    /** Whether the application sets this property, and does not leave it to its default. */
-    boolean isGiven(String property) {
-        return environment.containsProperty(property);
     }
 
     /** Returns a file that exists, which may be on the class path. */

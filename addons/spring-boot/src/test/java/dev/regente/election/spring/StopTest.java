@@ -109,7 +109,7 @@ class StopTest {
         payroll.begun().await();
         Future<?> stop = threads.submit(context::close);
         LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
-        while (!jobs.isPaused()) {
+        while (!jobs.mainGroup().work().isPaused()) {
             Thread.onSpinWait();
         }
         payroll.report();
@@ -154,7 +154,7 @@ class StopTest {
                         return answer;
                     })
                     .get());
-            while (!jobs.isPaused()) {
+            while (!jobs.mainGroup().work().isPaused()) {
                 Thread.onSpinWait();
             }
             payroll.report();
