@@ -703,6 +703,7 @@
         <module>examples/spring-boot/boot3</module>
         <module>testing/spring-boot</module>
         <module>testing/spring-boot/oldest</module>
+        <module>testing/spring-boot/jobs</module>
       </modules>
       <properties>
         <regente.tests.without>nothing</regente.tests.without>
