@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.regente.election.schedule.JobLock;
+import dev.regente.election.schedule.OpenSlot;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStoreTest;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -119,6 +121,54 @@ abstract class RunContract {
         await(() -> next.lead(2) == 1);
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(SHORT);
         assertThat(begun).containsExactly("old", "next");
+    }
+
+    /** The old leader wakes, and is refused, while the next one repeats its slot. */
+    private void replaceExactlyOnceRun() throws Exception {
+        old = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofOld.source), slot -> {
+            oldWork();
+            commit(slot);
+        }));
+        next = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofNext.source), slot -> {
+            ofOld.isDown = false;
+            mayEnd.countDown();
+            run.get();
+            commit(slot);
+        }));
+        beginOldRun(SHORT);
+        ofOld.isDown = true;
+        await(() -> next.lead(2) == 2);
+    }
+
+    private void commit(OpenSlot slot) throws SQLException {
+        try (Connection connection = database.pool.getConnection()) {
+            connection.setAutoCommit(false);
+            try {
+                slot.begin(connection);
+                slot.markDone(connection);
+                connection.commit();
+            } catch (SQLException e) {
+                connection.rollback();
+                throw new IllegalStateException("a framework wraps it", e);
+            } finally {
+                slot.end();
+                connection.setAutoCommit(true);
+            }
+        }
+    }
+
+    @Test
+    void runWhoseSlotWasTakenOverHoldsUpNothing() throws Exception {
+        replaceExactlyOnceRun();
+        assertThat(old.successes).isEmpty();
+        assertThat(old.job.whyNotRunning()).isEmpty();
+    }
+
+    @Test
+    void replacedInstanceDoesNotWaitForRunThatHasEndedSince() throws Exception {
+        replaceExactlyOnceRun();
+        slots.addDue();
+        assertThat(old.lead(3)).isEqualTo(1);
     }
 
     @ParameterizedTest

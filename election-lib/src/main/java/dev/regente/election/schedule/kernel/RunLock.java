@@ -134,6 +134,9 @@ public final class RunLock {
             Lock released = new Lock(own.limitMillis(), holder, own.heartbeats(), true);
             return rows.replace(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
         }
+        if (mayHold) {
+            rows.forget(); // it may show another node's run, which can end before this node looks again
+        }
         mayHold = false;
         return null;
     }
