@@ -5,6 +5,7 @@ import com.github.kagkarlsson.scheduler.task.helper.Tasks;
 import com.github.kagkarlsson.scheduler.task.schedule.Schedules;
 import dev.regente.election.spring.CurrentSlot;
 import dev.regente.election.spring.LeaderOnly;
+import jakarta.annotation.PostConstruct;
 import java.sql.Timestamp;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +54,12 @@ class BillingApplication {
 
         @Value("${billing.period-seconds}")
         private long periodSeconds;
+
+        /** Opens the pool during the start. Otherwise ShedLock would take its first lock late, and still hold it at the next run. */
+        @PostConstruct
+        void connect() {
+            jdbc.execute("SELECT 1");
+        }
 
         /** Writes the invoice of the period in which this time lies. */
         @Transactional
