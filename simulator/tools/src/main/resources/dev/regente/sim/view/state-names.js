@@ -20,7 +20,7 @@ const STATE_NAMES = {
   "tenure.sinceNanos": "leadStartNanos",
   "tenure.untilNanos": "leadEndNanos",
   "tenure.strays": "votersInHigherTerm",
-  "preempting": "principalReturn",
+  "preempting": "takeover",
   "preempting.due": "requestDue",
   "preempting.probe": "probeNumber",
   "standing.standingDown": "steppedDown",

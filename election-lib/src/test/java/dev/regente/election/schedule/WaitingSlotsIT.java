@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever keeps the slots of an exactly-once job from running is reported, and only while it lasts. */
-class WaitingSlotsTest implements JobListener {
+class WaitingSlotsIT implements JobListener {
     private final JobCluster time = new JobCluster(Duration.ofSeconds(10));
     private final List<String> heard = new ArrayList<>();
 
