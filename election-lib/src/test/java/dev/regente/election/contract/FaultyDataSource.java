@@ -37,6 +37,9 @@ final class FaultyDataSource {
     final AtomicInteger borrowed = new AtomicInteger();
 
     volatile boolean isDown;
+    /** What another process does just before the next query; or null. */
+    volatile Database.Step beforeNextQuery;
+
     private Fault fault;
     private Set<Integer> failing = Set.of();
     private int calls;
@@ -109,6 +112,11 @@ final class FaultyDataSource {
         private void check(Object target, Method method, Object[] arguments) throws Throwable {
             if (isBroken) {
                 throw new SQLException("the connection is closed, for the test", "08003");
+            }
+            Database.Step step = method.getName().equals("executeQuery") ? beforeNextQuery : null;
+            if (step != null) {
+                beforeNextQuery = null;
+                step.run();
             }
             if (!isFailing(method)) {
                 return;

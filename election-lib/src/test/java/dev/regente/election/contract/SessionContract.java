@@ -61,6 +61,18 @@ abstract class SessionContract {
         assertThat(slots.read("job")).contains(DONE);
     }
 
+    /** The target of a transfer hears of the release before it is written. A refusal that shows the expected row would cost it a timeout. */
+    @Test
+    void rowThatArrivesJustAfterARefusedWriteIsReplaced() throws Exception {
+        FaultyDataSource ofTarget = new FaultyDataSource(database.pool);
+        Candidate leader = new Candidate(database.pool);
+        Candidate target = new Candidate(ofTarget.source);
+        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
+        RegisterRow released = new RegisterRow(1, null, 0, 2);
+        ofTarget.beforeNextQuery = () -> leader.change(held, released);
+        assertThat(target.change(released, target.row(2, 3))).isEqualTo(target.row(2, 3));
+    }
+
     /** After a failover the pool's open connections only read, and new ones write. */
     @Test
     void connectionThatHasBecomeReadOnlyIsDiscarded() throws Exception {

@@ -96,17 +96,14 @@ final class Instances implements AutoCloseable {
         return context.getBean(LeaderElection.class).isLeader();
     }
 
-    /** Has the leader transfer its leadership until this instance leads: a transfer is refused before it is ready, or can come too late. */
-    void transferTo(ConfigurableApplicationContext successor) {
-        int target = successor.getBean(Election.class).config().self().number();
-        await("the successor leads", () -> {
-            for (ConfigurableApplicationContext each : started) {
-                if (each != successor && each.isActive() && leads(each)) {
-                    each.getBean(LeadershipTransfer.class).handOff(target).get();
-                }
-            }
-            return leads(successor);
-        });
+    /** Transfers the leadership, as soon as the successor is ready. */
+    static void transfer(ConfigurableApplicationContext from, ConfigurableApplicationContext to) {
+        int target = to.getBean(Election.class).config().self().number();
+        await("a transfer", () -> from.getBean(LeadershipTransfer.class)
+                .handOff(target)
+                .get()
+                .done());
+        await("the successor leads", () -> leads(to));
     }
 
     /** Returns the status and the details of {@code electionJobs}, whose type is another one in each major version of Spring Boot. */

@@ -1,6 +1,7 @@
 package dev.regente.applications;
 
 import static dev.regente.applications.Instances.health;
+import static dev.regente.applications.Instances.leads;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,12 +57,12 @@ abstract class ListenerContract {
         instances.send("1");
         journal.awaitHandled("1");
         assertThat(List.of(container(b), container(c))).noneMatch(SmartLifecycle::isRunning);
-        instances.transferTo(b);
+        Instances.transfer(a, b);
 
-        // a has led, so it is ready, and b does not go on after a refusal
+        // a has led, so it is ready, and this transfer is not refused
         instances.send("slow 2", "3", "4");
         journal.awaitBegin("b: slow 2");
-        checkWaitsForHandler(b, () -> instances.transferTo(a));
+        checkWaitsForHandler(b, () -> Instances.transfer(b, a));
         journal.awaitHandled("3");
         journal.awaitHandled("4");
 
@@ -71,11 +72,10 @@ abstract class ListenerContract {
         journal.awaitHandled("6");
 
         assertThat(journal.violations).isEmpty();
-        assertThat(journal.messages()).containsExactlyInAnyOrder("1", "slow 2", "3", "4", "slow 5", "6");
-        // the target of a transfer still has to win, so either follower may have handled them
         assertThat(journal.handled)
-                .as("no message that a leader had only fetched when it began to stop")
-                .doesNotContain("b: 3", "b: 4", "a: 6");
+                .as("each message once, and none that a leader had only fetched when it began to stop")
+                .containsExactlyInAnyOrder(
+                        "a: 1", "b: slow 2", "a: 3", "a: 4", "a: slow 5", leads(b) ? "b: 6" : "c: 6");
     }
 
     /** Lets a leader that is handling a slow message give up its leadership, and ends the message long after the container's limit. */
@@ -143,7 +143,7 @@ abstract class ListenerContract {
                 "spring.kafka.bootstrap-servers=" + nobody,
                 "spring.rabbitmq.addresses=" + nobody);
         await("the container starts", container(a)::isRunning);
-        instances.transferTo(instances.start("b", List.of(listener())));
+        Instances.transfer(a, instances.start("b", List.of(listener())));
         instances.send("1");
         journal.awaitHandled("1");
     }
@@ -157,11 +157,11 @@ abstract class ListenerContract {
     void checkTransferWaitsForHandlerOfStoppedContainer() throws Exception {
         var a = instances.startLeader("a", List.of(listener()));
         var b = instances.start("b", List.of(listener()));
-        instances.transferTo(b);
+        Instances.transfer(a, b);
         instances.send("slow 1");
         journal.awaitBegin("b: slow 1");
         container(b).stop(() -> {});
-        checkWaitsForHandler(b, () -> instances.transferTo(a));
+        checkWaitsForHandler(b, () -> Instances.transfer(b, a));
         assertThat(journal.violations).isEmpty();
     }
 }

@@ -110,12 +110,7 @@ class WholeApplicationIT {
             post(a, "election/rare");
             awaitRun(a, "rare", "a");
 
-            await("b leads after a transfer", () -> {
-                if (Instances.leads(a)) {
-                    post(a, "election");
-                }
-                return Instances.leads(b);
-            });
+            await("a transfer", () -> post(a, "election").contains("\"done\":true"));
             checkLeader(instances, "b", b, a);
 
             JdbcTemplate database = a.getBean(JdbcTemplate.class);

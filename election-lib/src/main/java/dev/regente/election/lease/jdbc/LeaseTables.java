@@ -122,6 +122,12 @@ public final class LeaseTables implements LeaseStore.Session {
 
     @Override
     public LeaseRecord compareAndSet(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
+        LeaseRecord present = replaceOrRead(election, expected, next);
+        // the row has become the expected one between the two statements, as a release does whose message was faster
+        return present.equals(expected) ? replaceOrRead(election, expected, next) : present;
+    }
+
+    private LeaseRecord replaceOrRead(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
         return call(connection -> replace(connection, election, expected, next)) ? next : read(election);
     }
 
