@@ -290,6 +290,9 @@ public final class ScheduledJob {
             }
             if (trouble == null && kernel.failure() != null) {
                 trouble = reports.holdsUp(kernel.failure().run().slot());
+            } else if (trouble == null && kernel.ahead() != null) {
+                trouble = "no slot runs until after " + kernel.ahead() + ", which is taken already. The clock of this"
+                        + " node is behind, or that of an earlier leader was ahead";
             }
             if (trouble != null || !kernel.isRefused()) {
                 reports.setTrouble(trouble);

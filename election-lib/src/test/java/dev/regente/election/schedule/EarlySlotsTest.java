@@ -2,15 +2,19 @@ package dev.regente.election.schedule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests an hourly job while the clock of its leader is ahead, in each store. */
 class EarlySlotsTest {
@@ -61,6 +65,55 @@ class EarlySlotsTest {
                 .toList();
         assertThat(slots).doesNotHaveDuplicates();
         assertThat(slots).containsAll(LongStream.range(1, 30).boxed().toList());
+    }
+
+    /** The leader goes on after the failure, so only its death between the take and the gap could leave the job waiting. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void gapIsStoredWhicheverCallFails(boolean isCarriedOut) {
+        for (int failing = 0; failing < 20; failing++) {
+            JobCluster.Store rows = new JobCluster.Store();
+            int[] callsLeft = {-1};
+            JobCluster nodes = new JobCluster(Duration.ofHours(1), new SlotStore() {
+                @Override
+                public Optional<Slot> read(String job) throws IOException {
+                    failIf(callsLeft[0]-- == 0);
+                    return rows.read(job);
+                }
+
+                @Override
+                public boolean replace(String job, Slot expected, Slot slot) throws IOException {
+                    boolean fails = callsLeft[0]-- == 0;
+                    boolean isWritten = (!fails || isCarriedOut) && rows.replace(job, expected, slot);
+                    failIf(fails);
+                    return isWritten;
+                }
+            });
+            nodes.lead(1, 1);
+            nodes.at(HOUR).poll(1);
+            callsLeft[0] = failing;
+            nodes.at(24 * HOUR).poll(1, 1);
+            callsLeft[0] = -1;
+            nodes.at(2 * HOUR).poll(1);
+            assertThat(nodes.ran).as("call %d fails", failing).containsExactly("n1 3600", "n1 86400", "n1 7200");
+        }
+    }
+
+    private static void failIf(boolean fails) throws IOException {
+        if (fails) {
+            throw new IOException("the connection broke");
+        }
+    }
+
+    @Test
+    void jobThatWaitsForASlotOfTheFutureSaysSo() {
+        JobCluster nodes = new JobCluster(Duration.ofHours(1));
+        nodes.store.rows.put("job", new SlotStore.Slot(Instant.ofEpochSecond(24 * HOUR), 1, true));
+        nodes.lead(2, 2);
+        nodes.at(2 * HOUR).poll(2);
+        assertThat(nodes.jobs.get(2).whyNotRunning().orElseThrow()).contains("until after 1970-01-02T00:00:00Z");
+        nodes.at(25 * HOUR).poll(2);
+        assertThat(nodes.jobs.get(2).whyNotRunning()).isEmpty();
     }
 
     /** The nodes compare their clocks, so the leader knows the right time. */

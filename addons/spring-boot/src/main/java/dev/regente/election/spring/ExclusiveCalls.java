@@ -18,6 +18,7 @@ final class ExclusiveCalls {
     private volatile boolean hasNoTable;
 
     private volatile boolean isWaiting;
+    private volatile boolean isLateRun;
 
     ExclusiveCalls(String name, JobLock lock) {
         this.name = name;
@@ -31,17 +32,24 @@ final class ExclusiveCalls {
 
     /** Makes the call unless another is in progress, or the condition is false. Does not wait: the scheduler's thread has other tasks. */
     void run(BooleanSupplier mayRun, Runnable call) {
+        boolean isLate = isWaiting;
         isWaiting = false;
         Runnable checked = () -> {
-            if (mayRun.getAsBoolean()) {
-                call.run();
+            isLateRun = isLate;
+            try {
+                if (mayRun.getAsBoolean()) {
+                    call.run();
+                }
+            } finally {
+                isLateRun = false;
             }
         };
         try {
             if (hasNoTable) {
                 call.run();
             } else if (mayRun.getAsBoolean() && !lock.tryRun(checked)) {
-                isWaiting = true;
+                // a late run stands in for the calls that the scheduler makes meanwhile, or the delay would be lost
+                isWaiting = !isLateRun;
             }
         } catch (IOException | SQLException e) {
             if (e instanceof SQLException sql

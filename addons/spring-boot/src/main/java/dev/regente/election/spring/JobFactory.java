@@ -93,10 +93,11 @@ final class JobFactory {
                 named.add(method);
             }
         });
-        if (store instanceof JdbcSlots database) {
-            SimilarNames.separate(named, all, database);
-        }
+        Map<LeaderOnlyMethod, String> replaced =
+                store instanceof JdbcSlots database ? SimilarNames.separate(named, all, database) : Map.of();
         named.forEach(method -> method.setJob(job(method, schedules.get(method), store)));
+        // instances that do not have the similar job yet still use the shared rows
+        replaced.forEach((method, name) -> method.job().renamedFrom(name));
         added.stream()
                 .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
                 .forEach(this::keepCallsApart);

@@ -16,6 +16,7 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.StaticMethodMatcherPointcut;
 import org.springframework.aop.support.annotation.AnnotationMethodMatcher;
+import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -30,6 +31,7 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
 /** Redirects calls of {@link LeaderOnly} methods to {@link LeaderOnlyJobs}. */
 final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         implements DestructionAwareBeanPostProcessor {
+    private static final long RETRY_SECONDS = 5;
     private static final long serialVersionUID = 1L;
 
     @SuppressWarnings("serial") // beans like this one are never serialized
@@ -143,11 +145,23 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
             if (scheduler != null
                     && beans.containsBean(beanName)
                     && "refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
-                // a refreshed bean is created at its next use, and nothing else may use a job
-                var unused = scheduler.schedule(() -> beans.getBean(beanName), Instant.now());
+                createAgain(beanName, scheduler, Instant.now());
             }
         }
         all.remove(bean);
+    }
+
+    /** A refreshed bean is created at its next use, and nothing else may use a job. The scheduler logs each failure. */
+    private void createAgain(String beanName, TaskScheduler scheduler, Instant time) {
+        Runnable create = () -> {
+            try {
+                beans.getBean(beanName);
+            } catch (BeansException e) {
+                createAgain(beanName, scheduler, Instant.now().plusSeconds(RETRY_SECONDS));
+                throw e;
+            }
+        };
+        var unused = scheduler.schedule(create, time);
     }
 
     @Override

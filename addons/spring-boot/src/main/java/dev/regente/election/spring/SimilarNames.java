@@ -7,9 +7,13 @@ import dev.regente.election.schedule.SlotStore.Slot;
 import java.sql.SQLException;
 import java.text.Collator;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /**
  * Separates jobs whose names the database cannot tell apart, as MySQL by default does with {@code Report} and {@code report}. They would
@@ -22,30 +26,44 @@ final class SimilarNames {
 
     private SimilarNames() {}
 
-    /** Adds a hash to the names that are taken by one that sorts before them. Asks the database only about similar names. */
-    static void separate(Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, JdbcSlots slots) {
+    /**
+     * Adds a hash to each name that an existing job has taken, or a new one that sorts before it. Asks the database only about similar
+     * names. Returns the names that were replaced.
+     */
+    static Map<LeaderOnlyMethod, String> separate(
+            Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, JdbcSlots slots) {
         Collator collator = Collator.getInstance(Locale.ROOT);
         collator.setStrength(Collator.PRIMARY);
-        List<String> names = all.stream()
-                .filter(method -> added.contains(method) || method.job() != null)
-                .map(LeaderOnlyMethod::name)
-                .sorted()
-                .toList();
-        for (LeaderOnlyMethod method : added) {
+        Map<LeaderOnlyMethod, String> replaced = new HashMap<>();
+        List<LeaderOnlyMethod> earlier =
+                new ArrayList<>(all.stream().filter(it -> it.job() != null).toList());
+        for (LeaderOnlyMethod method : added.stream()
+                .sorted(Comparator.comparing(LeaderOnlyMethod::name))
+                .toList()) {
             String name = method.name();
-            for (String first : names.subList(0, names.indexOf(name))) {
-                if (collator.equals(first, name) && isSameIn(slots, first, name)) {
+            for (LeaderOnlyMethod other : earlier) {
+                if (!replaced.containsKey(method)
+                        && collator.equals(other.name(), name)
+                        && isSameIn(slots, other.name(), name)) {
+                    String fault =
+                            "the database cannot tell the job names '" + other.name() + "' and '" + name + "' apart";
+                    String remedy = "give the newer job a name that differs in more than case or accents";
+                    if (method.annotation().exactlyOnce() || other.annotation().exactlyOnce()) {
+                        throw ExactlyOnceRules.refusal(
+                                method.annotation().exactlyOnce() ? name : other.name(), fault, remedy);
+                    }
+                    replaced.put(method, name);
                     method.setName(cut(name) + "~" + Integer.toHexString(name.hashCode()));
                     LOG.warn(
-                            "the database cannot tell the job names '{}' and '{}' apart, so the second job is stored as '{}'."
-                                    + " Give it a name that differs in more than case or accents",
-                            first,
-                            name,
-                            method.name());
-                    break;
+                            "{}, so the second is stored as '{}' and may miss a run at a failover: {}",
+                            fault,
+                            method.name(),
+                            remedy);
                 }
             }
+            earlier.add(method);
         }
+        return replaced;
     }
 
     private static boolean isSameIn(JdbcSlots slots, String first, String second) {

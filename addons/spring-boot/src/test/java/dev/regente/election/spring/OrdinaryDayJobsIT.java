@@ -2,6 +2,7 @@ package dev.regente.election.spring;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TimeZone;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
@@ -99,6 +101,18 @@ class OrdinaryDayJobsIT {
         assertThat(runs("outbox")).isEqualTo(1);
     }
 
+    @Test
+    void callDuringALateRunIsNotMadeAgain() throws Exception {
+        SlotStore store = SlotStore.inDatabase(database);
+        ExclusiveCalls calls = new ExclusiveCalls("outbox", JobLock.of("outbox", store));
+        Runnable call = () -> calls.run(() -> true, () -> RUNS.add("second"));
+        JobLock.of("outbox", store).run(() -> true, call);
+        assertThat(calls.isWaiting()).isTrue();
+        calls.run(() -> true, () -> CompletableFuture.runAsync(call).join());
+        assertThat(calls.isWaiting()).isFalse();
+        assertThat(RUNS).isEmpty();
+    }
+
     static class Refreshed extends Application {
         private static final AtomicInteger CREATED = new AtomicInteger();
 
@@ -120,14 +134,18 @@ class OrdinaryDayJobsIT {
         @Bean
         @RefreshScope
         Job job() {
+            if (RUNS.remove("a property is wrong")) {
+                throw new IllegalArgumentException("for the test");
+            }
             return new Job();
         }
     }
 
     @Test
-    void refreshedJobDropsItsOldScheduleAndGoesOn() {
+    void refreshedJobDropsItsOldScheduleAndGoesOnAfterAFailure() {
         var context = start(FakeElection.leading(), Refreshed.class, "-");
         await(() -> runs("1") > 0);
+        RUNS.add("a property is wrong");
         context.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class)
                 .refreshAll();
         await(() -> runs("2") > 0);
@@ -185,6 +203,19 @@ class OrdinaryDayJobsIT {
         public void lower() {
             RUNS.add("lower " + CurrentSlot.get().orElseThrow());
         }
+    }
+
+    static class ExactReports extends Reports {
+        @Scheduled(cron = "* * * * * *")
+        @LeaderOnly(name = "REPORT", exactlyOnce = true)
+        public void exact() {}
+    }
+
+    @Test
+    void exactlyOnceJobWithSuchANameIsRefused() {
+        useDatabase(";IGNORECASE=TRUE");
+        assertThatThrownBy(() -> start(FakeElection.leading(), ExactReports.class, "-"))
+                .hasStackTraceContaining("cannot tell the job names 'REPORT' and 'Report' apart");
     }
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ final class SlotGaps {
 
     private int place;
     private int writes;
+    private boolean isPaused;
 
     SlotGaps(KnownRows rows, long writer, Set<JobRule> removed) {
         this.rows = rows;
@@ -63,24 +64,41 @@ final class SlotGaps {
         return null;
     }
 
-    /** Begins to store the gap that this take has left; with null, gives up the one that is being stored. */
+    /** Begins to store the gap that this take has left; null ends that. */
     void leftBy(Step.@Nullable Work newTake) {
         take = newTake;
         writes = 0;
         rows.forget();
     }
 
+    /** Stops storing after a failure, or goes on from what the rows show. */
+    void setPaused(boolean now) {
+        isPaused = now;
+        writes = Math.min(writes, 1);
+        rows.forget();
+    }
+
     /** Returns the next step that stores a gap, or null. */
     @Nullable
     Step store() {
-        Step read = take != null && writes == 0 ? choosePlace(take.key()) : null;
-        if (take == null || read != null) {
+        if (take == null || isPaused) {
+            return null;
+        }
+        Step read = writes == 0 ? choosePlace(take.key()) : null;
+        if (read != null) {
             return read;
+        } else if (rows.lacks(lastInGap(place)) || rows.lacks(gapEnd(place))) {
+            return rows.read(rows.lacks(lastInGap(place)) ? lastInGap(place) : gapEnd(place));
+        }
+        GapEnd emptied = new GapEnd(Instant.EPOCH, writer);
+        if (writes > 0 && !emptied.equals(rows.get(gapEnd(place)))) {
+            leftBy(null); // the last write has succeeded without an answer, or another leader uses the place
+            return null;
         }
         RowKey key = writes == 1 ? lastInGap(place) : gapEnd(place);
         Row next =
                 switch (writes) {
-                    case 0 -> new GapEnd(Instant.EPOCH, writer);
+                    case 0 -> emptied;
                     case 1 -> new Run(take.before().slot(), take.run().token(), true);
                     default -> new GapEnd(take.run().slot(), writer);
                 };
@@ -100,6 +118,6 @@ final class SlotGaps {
             }
             place = !inUse.equals(lastInGap(gap)) && endOf(gap).isBefore(endOf(place)) ? gap : place;
         }
-        return rows.lacks(lastInGap(place)) ? rows.read(lastInGap(place)) : null;
+        return null;
     }
 }

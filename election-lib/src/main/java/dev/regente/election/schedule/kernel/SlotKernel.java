@@ -27,6 +27,7 @@ public final class SlotKernel {
 
     private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
     private static final Duration LAST_RETRY = Duration.ofMinutes(1);
+    private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
 
     private final DueSlots slots;
     private final Instant createdAt;
@@ -52,6 +53,7 @@ public final class SlotKernel {
     /** Takes without an answer, whose work has not begun: the last one, and one before it that the row has shown. It may have either. */
     private final List<Work> unanswered = new ArrayList<>();
 
+    private @Nullable Instant ahead;
     private @Nullable Pause pause;
     private @Nullable Failure failure;
     /** The host has heard of the missed slots before this one. */
@@ -101,7 +103,8 @@ public final class SlotKernel {
         phase = Phase.CHOOSING;
         oldestDue = null;
         taken = null;
-        gaps.leftBy(null);
+        ahead = null;
+        gaps.setPaused(false);
         lock.abandon();
     }
 
@@ -137,9 +140,9 @@ public final class SlotKernel {
         return phase == Phase.CHOOSING && taken == null && finished == null;
     }
 
-    /** The last step got no answer. That ends the poll, unless a slot is taken: its work does not need its gap. */
+    /** The last step got no answer. That ends the poll, unless a slot is taken: its gap can wait for the next poll. */
     public void storeFailed() {
-        gaps.leftBy(null);
+        gaps.setPaused(true);
         lock.storeFailed();
         if (taken == null) {
             phase = Phase.OVER;
@@ -171,6 +174,11 @@ public final class SlotKernel {
         return failure;
     }
 
+    /** Returns the last slot if this poll has found it far in the future, with no slot to run before it; otherwise null. */
+    public @Nullable Instant ahead() {
+        return ahead;
+    }
+
     /** Whether the last slot has a larger token than this leader. */
     public boolean isRefused() {
         return largerToken.isRefused();
@@ -196,6 +204,7 @@ public final class SlotKernel {
         // taken by a node whose clock was ahead, or this clock is behind
         Step read = gaps.read();
         RowKey gap = read == null ? gaps.at(now) : null;
+        ahead = read == null && gap == null && last.slot().isAfter(now.plus(FAR_AHEAD)) ? last.slot() : null;
         return gap == null ? read : goOnAfter(gap, token, millis);
     }
 
