@@ -254,7 +254,8 @@ final class Stalls {
         private void stallDisk() throws ReflectiveOperationException {
             Object disk = election;
             for (String name : List.of("node", "generation", "loop", "node", "disk")) {
-                Field field = disk.getClass().getDeclaredField(name);
+                Class<?> type = name.equals("generation") ? disk.getClass().getSuperclass() : disk.getClass();
+                Field field = type.getDeclaredField(name);
                 field.setAccessible(true);
                 disk = field.get(disk);
             }
