@@ -126,6 +126,7 @@ public final class SlotKernel {
         }
         if (lock.hasChangedHands() && !removed.contains(JobRule.OWN_ONLY_UNDER_OWN_LOCK)) {
             unanswered.clear();
+            rows.forget(); // a take on what was read before could not be told from the other holder's
         }
         step = phase == Phase.CHOOSING ? choose(token, millis) : null;
         if (step == null) {

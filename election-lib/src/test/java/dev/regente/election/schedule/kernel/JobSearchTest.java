@@ -42,7 +42,7 @@ class JobSearchTest {
         // mode, catch-up, group, wrong clocks; seconds, elections, faults; a rule without which this search finds a
         // violation
         "PLAIN, 1, false, false, 2, 1, 1, HEARTBEAT_CHANGES_ROW",
-        "PLAIN, 1, false, true, 0, 1, 2, TAKE_BEFORE_WORK",
+        "PLAIN, 1, false, true, 0, 1, 2, ONLY_OWN_OPEN_SLOT",
         "PLAIN, 2, true, false, 1, 0, 2, OWN_ONLY_UNDER_OWN_LOCK",
         "EXACTLY_ONCE, 10000, false, false, 2, 1, 1, FAILURE_LEAVES_OPEN",
         "EXACTLY_ONCE, 10000, true, false, 1, 0, 2, LOCK_BEFORE_TAKE"

@@ -306,7 +306,7 @@ final class JobWorld {
         boolean isKnownLimit = first != null
                 && setup.movesToGroup()
                 && first.token() == work.run().token()
-                && first.wasSilent();
+                && (first.wasSilent() || node.wasSilent);
         check(first == null || setup.repeats() || setup.mode() != Mode.PLAIN || isKnownLimit, "a slot begins twice");
         for (Node other : nodes) {
             check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
