@@ -10,6 +10,7 @@ import dev.regente.election.jdbc.Transaction;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import javax.sql.DataSource;
@@ -112,6 +113,19 @@ public final class JdbcSlots implements SlotStore {
                         key(job))
                 .stream()
                 .findFirst();
+    }
+
+    /** Returns the names of this store's rows that have this token. Reads the whole table. */
+    List<String> namesWithToken(long token) throws SQLException {
+        Table found = table();
+        List<String> keys = BorrowedConnection.call(
+                database,
+                connection -> found.query(
+                        connection, "SELECT job FROM %s WHERE token = ? ORDER BY job", row -> row.getString(1), token));
+        return keys.stream()
+                .filter(key -> key.startsWith(prefix))
+                .map(key -> key.substring(prefix.length()))
+                .toList();
     }
 
     @Override

@@ -31,7 +31,7 @@ public final class JobLock {
 
     private JobLock(String name, SlotStore slots) {
         this.name = name;
-        this.row = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null));
+        this.row = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null), () -> {});
     }
 
     /**

@@ -8,11 +8,14 @@ import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobNotices;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -145,6 +148,35 @@ final class JobReports implements JobNotices {
                     trouble,
                     stored + 1);
         }
+    }
+
+    /** Warns if a job that is new in the store may be a renamed one. The store cannot tell that from a second job with the same schedule. */
+    void warnIfRenamed(JobRows rows) {
+        try {
+            Map<String, Instant> others = rows.othersWith(fingerprintOf(schedule));
+            if (!others.isEmpty()) {
+                LOG.warn(
+                        "{} is a new job, and these have run with the same schedule, up to these slots: {}. If it is one of them"
+                                + " under a new name, as after renaming its class, check the slots around this deployment: those"
+                                + " that were overdue will not run, and those that passed during it may run under both names. To"
+                                + " prevent that, give the job a fixed name, as in @LeaderOnly(name = ...)",
+                        job,
+                        others);
+            }
+        } catch (IOException | SQLException e) {
+            LOG.debug("{}: the other jobs of its store cannot be read", job, e);
+        }
+    }
+
+    /** Called by the thread of the heartbeats, which must not wait for the log. */
+    void overruns(Instant slot, long millis) {
+        LOG.queued()
+                .warn(
+                        "{}: the slot {} has been running for {} s, and the next one is due. No instance begins another run"
+                                + " until it ends, and other jobs on the same thread wait too. If it hangs, restart this instance",
+                        job,
+                        slot,
+                        millis / 1000);
     }
 
     boolean dependsOnZone() {

@@ -11,7 +11,9 @@ import dev.regente.election.schedule.kernel.Step;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * kind of row is named and put into them. Both are a released format. Thread-safe.
  */
 final class JobRows {
+    private static final String SCHEDULE = "/schedule";
+
     private final String job;
     private final SlotStore store;
     private volatile @Nullable String formerName;
@@ -54,7 +58,7 @@ final class JobRows {
             case LAST_UNDER_FORMER_NAME -> formerName;
             case LAST_IN_GAP -> withSuffix("/gap" + key.gap());
             case GAP_END -> withSuffix("/gap" + key.gap() + "-end");
-            case SCHEDULE -> withSuffix("/schedule");
+            case SCHEDULE -> withSuffix(SCHEDULE);
             case LOCK -> withSuffix("/running");
         };
     }
@@ -111,6 +115,22 @@ final class JobRows {
         } else if (step instanceof Step.Replace write) {
             write.answer().accept(replace(write.key(), write.expected(), write.next()));
         }
+    }
+
+    /** Returns the last slots of the other jobs that have run with this schedule, by name. Only a database can list them. */
+    Map<String, Instant> othersWith(long fingerprint) throws IOException, SQLException {
+        Map<String, Instant> others = new TreeMap<>();
+        if (store instanceof JdbcSlots database) {
+            for (String row : database.namesWithToken(fingerprint)) {
+                if (row.endsWith(SCHEDULE) && !row.equals(name(RowKey.SCHEDULE))) {
+                    String other = row.substring(0, row.length() - SCHEDULE.length());
+                    store.read(other)
+                            .filter(last -> last.token() > 0)
+                            .ifPresent(last -> others.put(other, last.time()));
+                }
+            }
+        }
+        return others;
     }
 
     /** Returns the last slot that was taken; in a gap that contains this moment, the last one there. */

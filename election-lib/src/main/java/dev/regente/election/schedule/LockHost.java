@@ -25,13 +25,15 @@ final class LockHost {
 
     private final JobRows rows;
     private final RunLock kernel;
+    private final Runnable afterHeartbeat;
     private final long holder = new SecureRandom().nextLong(1L << Lock.HOLDER_BITS);
     private volatile Duration limit = DEFAULT_LIMIT;
     /** Ends the heartbeats; null while there are none. */
     private @Nullable CountDownLatch end;
 
-    LockHost(JobRows rows, JobReports reports) {
+    LockHost(JobRows rows, JobReports reports, Runnable afterHeartbeat) {
         this.rows = rows;
+        this.afterHeartbeat = afterHeartbeat;
         // stores of the application get no rows and no calls from other threads that they do not know
         this.kernel = new RunLock(holder, rows.keepsRunsApart(), reports, Set.of());
     }
@@ -132,6 +134,7 @@ final class LockHost {
                         rows.job());
                 return false;
             }
+            afterHeartbeat.run();
         } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
             LOG.queued().debug("{}: a heartbeat of its run failed", rows.job(), e);
         }

@@ -6,6 +6,7 @@ import dev.regente.election.jdbc.BorrowedConnection;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobSettings;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
+import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.SlotKernel;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import dev.regente.election.schedule.kernel.Step;
@@ -66,8 +67,14 @@ public final class ScheduledJob {
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
     private volatile @Nullable Running running;
+    /** The last run of which the log has said that it overruns. */
+    private volatile @Nullable Running reported;
 
-    private record Running(Instant slot, long beganMillis) {}
+    private record Running(Instant slot, long beganMillis) {
+        long millis() {
+            return LockHost.millis() - beganMillis;
+        }
+    }
 
     /** The work of a slot. */
     @FunctionalInterface
@@ -100,7 +107,7 @@ public final class ScheduledJob {
         this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
         this.reports = new JobReports(name, schedule);
-        this.lock = new LockHost(rows, reports);
+        this.lock = new LockHost(rows, reports, this::warnOfOverrun);
         this.work = work;
         this.clock = new SlotClock(name, clock);
         this.maxCatchUp = isExactlyOnce() ? DueSlots.MOST_COUNTED : 1;
@@ -208,13 +215,26 @@ public final class ScheduledJob {
 
     /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes. */
     public Optional<String> whyNotRunning() {
+        Running run = isExactlyOnce() ? overrun() : null;
+        return run == null
+                ? Optional.ofNullable(reports.trouble())
+                : Optional.of("the slot " + run.slot() + " has been running for " + run.millis() / 1000
+                        + " s, and the later ones wait");
+    }
+
+    /** Returns the present run if it has lasted longer than the silence limit, and the next slot is due. It may hang. */
+    private @Nullable Running overrun() {
         Running run = running;
-        long millis = run == null ? 0 : LockHost.millis() - run.beganMillis();
-        Instant next = isExactlyOnce() && millis > lock.limitMillis() ? schedule.next(run.slot()) : null;
-        return next != null && next.isBefore(clock.now())
-                ? Optional.of("the slot " + run.slot() + " has been running for " + millis / 1000
-                        + " s, and the later ones wait")
-                : Optional.ofNullable(reports.trouble());
+        Instant next = run != null && run.millis() > lock.limitMillis() ? schedule.next(run.slot()) : null;
+        return next != null && next.isBefore(clock.now()) ? run : null;
+    }
+
+    private void warnOfOverrun() {
+        Running run = overrun();
+        if (run != null && !run.equals(reported)) {
+            reported = run;
+            reports.overruns(run.slot(), run.millis());
+        }
     }
 
     private boolean isExactlyOnce() {
@@ -332,9 +352,16 @@ public final class ScheduledJob {
         private void callStore(Step step) {
             try {
                 rows.perform(step);
+                if (work.mode() != Mode.PLAIN && createsJob(step)) {
+                    reports.warnIfRenamed(rows);
+                }
             } catch (IOException | SQLException | RuntimeException e) {
                 failed(e);
             }
+        }
+
+        private boolean createsJob(Step step) {
+            return step instanceof Step.Replace write && write.key().equals(RowKey.LAST) && write.expected() == null;
         }
 
         void failed(Throwable failure) {

@@ -52,6 +52,9 @@ public class SlotStoreTest {
         assertThat(store.read("Report ação '; --")).contains(first);
         assertThat(store.read("report")).contains(second);
         assertThat(winners(store, second)).isEqualTo(1);
+        if (store instanceof JdbcSlots database) {
+            assertThat(database.namesWithToken(7)).containsExactly("Report ação '; --");
+        }
     }
 
     /** Returns how many of several threads take the next slot. */

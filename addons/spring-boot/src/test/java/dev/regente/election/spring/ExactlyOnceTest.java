@@ -154,6 +154,45 @@ class ExactlyOnceTest {
         }
     }
 
+    static class Renamed extends Application {
+        @Scheduled(fixedRateString = "P365D")
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {}
+    }
+
+    static class Monthly extends Application {
+        @Scheduled(fixedRateString = "P30D")
+        @LeaderOnly(exactlyOnce = true)
+        public void bill() {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // the second release, and its cluster
+        "Renamed, orders, true",
+        "Renamed, stock, false",
+        "Monthly, orders, false",
+        "Billing, orders, false"
+    })
+    void newNameWithTheScheduleOfAnotherJobIsLoggedOnce(String beans, String cluster, boolean warns) throws Exception {
+        SlotStore.inDatabase(database).inCluster("orders").replace("billing", null, new Slot(yearsAgo(1), 1, true));
+        failingSlot = null;
+        try (CapturedLog log = new CapturedLog()) {
+            pollOnce(Billing.class, "orders");
+            pollOnce(nested(beans), cluster);
+            pollOnce(nested(beans), cluster);
+            assertThat(log.text().lines().filter(line -> line.contains("is a new job")))
+                    .hasSize(warns ? 1 : 0)
+                    .allMatch(line -> line.contains("Renamed.bill") && line.contains("{billing=" + newest + "}"));
+        }
+    }
+
+    private void pollOnce(Class<?> beans, String cluster) {
+        try (var context = TestContext.start(election, beans, "regente.database", "true", "regente.cluster", cluster)) {
+            context.getBean(LeaderOnlyJobs.class).jobs().get(0).job().runDue(election);
+        }
+    }
+
     static class Unscheduled extends Application {
         @LeaderOnly(exactlyOnce = true)
         public void bill() {}

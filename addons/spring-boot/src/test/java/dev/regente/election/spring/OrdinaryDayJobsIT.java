@@ -13,6 +13,7 @@ import java.util.TimeZone;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterEach;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -189,6 +191,34 @@ class OrdinaryDayJobsIT {
                 .runsWhile(() -> true)
                 .runDue(election);
         context.close();
+    }
+
+    static class Hangs extends Application {
+        static final CountDownLatch MAY_END = new CountDownLatch(1);
+
+        @Scheduled(fixedRate = 100)
+        @LeaderOnly(name = "export", silenceLimit = "60ms")
+        public void run() throws InterruptedException {
+            MAY_END.await();
+        }
+    }
+
+    @Test
+    void runThatHangsIsLoggedOnceByItsOwnInstance() {
+        start(FakeElection.leading(), Hangs.class, "-");
+        try {
+            await(() -> log.text().contains("and the next one is due"));
+            long reportedAt = heartbeats();
+            await(() -> heartbeats() > reportedAt + 3);
+            assertThat(log.text()).contains("export: the slot").containsOnlyOnce("and the next one is due");
+        } finally {
+            Hangs.MAY_END.countDown();
+        }
+    }
+
+    private static long heartbeats() {
+        return new JdbcTemplate(database)
+                .queryForObject("SELECT token FROM regente_slots WHERE job = 'orders:export/running'", Long.class);
     }
 
     static class Reports extends Application {
