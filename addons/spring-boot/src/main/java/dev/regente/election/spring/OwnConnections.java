@@ -131,16 +131,16 @@ final class OwnConnections implements AutoCloseable {
     }
 
     private void retryLater(@Nullable String reason) {
-        warn(reason);
+        warn(reason + ". Regente tries again every " + RETRY_SECONDS + " s");
         CompletableFuture.delayedExecutor(RETRY_SECONDS, TimeUnit.SECONDS, WithoutTenant::start)
                 .execute(this::open);
     }
 
-    private void warn(@Nullable String reason) {
+    private void warn(String reason) {
         if (!hasWarned && !isClosed) {
             LOG.warn(
                     "{} use the application's DataSource, and stand still while its pool is empty: {}."
-                            + " Set regente.own-connections=false if that is intended",
+                            + " To use that DataSource for good, set regente.own-connections=false",
                     purpose,
                     reason);
         }
