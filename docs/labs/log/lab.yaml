@@ -5,17 +5,17 @@ tests:
   - name: { en: all nodes record each sale once, pt: todos os nós registram cada venda uma vez }
     hint:
       en: The leader appends a sale and sends it; the followers store it and answer. How do they learn that it is committed? Clients send each sale more than once. Two of three nodes are enough, even if an answer is lost. A new leader must know the sales that are in its log already.
-      pt: O líder acrescenta a venda ao log e a manda; os seguidores a gravam e respondem. Como eles ficam sabendo que ela foi confirmada? Os clientes mandam cada venda mais de uma vez. Dois de três nós bastam, mesmo que uma resposta se perca. Um novo líder deve conhecer as vendas que já estão no seu log.
+      pt: O líder acrescenta a venda ao log e a envia aos seguidores, que a gravam e respondem. Como eles ficam sabendo que ela foi confirmada? Os clientes enviam cada venda mais de uma vez. Dois de três nós bastam, mesmo que uma resposta se perca. Um novo líder deve conhecer as vendas que já estão no seu log.
     points: 15
     scenario: [scenario.yaml, minority.yaml]
     runs: 6
     fixed:
       - { scenario: inherited.yaml, sales: [500ms, 1500ms] }
     sales: [1200ms, 1201ms, 1500ms, 2s]
-  - name: { en: a majority has it on disk, pt: uma maioria a tem no disco }
+  - name: { en: a majority has it on disk, pt: a venda está no disco da maioria }
     hint:
       en: A follower answers only for what is on its disk, and the leader counts itself only for what is on its own. Two of four nodes are no majority.
-      pt: Um seguidor só responde pelo que está no seu disco, e o líder só conta a si mesmo pelo que está no dele. Dois de quatro nós não são maioria.
+      pt: O seguidor só confirma o que já gravou em disco, e o líder só entra na contagem depois de gravar também. Dois nós em quatro não formam maioria.
     points: 15
     scenario: disk.yaml
     runs: 3
@@ -33,7 +33,7 @@ tests:
   - name: { en: entries of an old leader are replaced, pt: as entradas de um líder antigo são substituídas }
     hint:
       en: Nodes 1 and 2 have sales that were never committed, where the new leader has others. A follower compares terms, drops what conflicts, and commits only what it has compared. A sale whose entry was replaced is accepted again.
-      pt: Os nós 1 e 2 têm vendas que nunca foram confirmadas, onde o novo líder tem outras. Um seguidor compara os mandatos, descarta o que conflita, e só confirma o que comparou. Uma venda cuja entrada foi substituída é aceita de novo.
+      pt: Os nós 1 e 2 têm vendas nunca confirmadas em posições nas quais o novo líder tem outras. O seguidor compara os mandatos, descarta as entradas em conflito e só confirma as que comparou. Uma venda cuja entrada foi substituída é aceita de novo.
     points: 15
     scenario: split.yaml
     runs: 3
@@ -45,7 +45,7 @@ tests:
   - name: { en: lost and doubled messages, pt: mensagens perdidas e duplicadas }
     hint:
       en: What is lost must be sent again, and an answer that comes twice counts once.
-      pt: O que se perde deve ser mandado de novo, e uma resposta que chega duas vezes conta uma.
+      pt: As mensagens perdidas devem ser reenviadas, e uma resposta duplicada conta uma só vez.
     points: 5
     scenario: network.yaml
     runs: 8
@@ -53,7 +53,7 @@ tests:
   - name: { en: an entry of an old term, pt: uma entrada de um mandato antigo }
     hint:
       en: Node 1 brings its entry of term 1 to a majority in term 3. Node 3, with an entry of term 2, can still win and replace it, unless a majority also has an entry of term 3. Count disks only for entries of your own term.
-      pt: No mandato 3, o nó 1 leva sua entrada do mandato 1 a uma maioria. O nó 3, com uma entrada do mandato 2, ainda pode vencer e substituí-la, a menos que uma maioria tenha também uma entrada do mandato 3. Só conte discos para entradas do seu próprio mandato.
+      pt: No mandato 3, o nó 1 leva sua entrada do mandato 1 a uma maioria. O nó 3, com uma entrada do mandato 2, ainda pode vencer e substituí-la, a menos que uma maioria tenha também uma entrada do mandato 3. O líder só deve contar as cópias das entradas do seu próprio mandato.
     points: 5
     scenario: old.yaml
     runs: 2
@@ -66,13 +66,13 @@ tests:
   - name: { en: every order of events, pt: todas as ordens de eventos }
     hint:
       en: The search saves and restores your nodes, so fields() must list every field that changes. It prints the shortest steps that break a rule.
-      pt: A busca guarda e restaura seus nós; por isso fields() deve listar todo campo que muda. Ela mostra os passos mais curtos que quebram uma regra.
+      pt: A busca salva e restaura os nós; por isso fields() deve listar todo campo que muda. Ela mostra a menor sequência de passos que viola uma regra.
     points: 10
     search: { states: 20000, values: 2, timers: 1 }
   - name: { en: random faults, pt: falhas aleatórias }
     hint:
       en: Leaders crash or are cut off at random moments. What does a node still believe from an earlier term? Answers of an earlier term do not count.
-      pt: Os líderes caem ou ficam isolados em momentos aleatórios. Em que um nó ainda acredita de um mandato anterior? Respostas de um mandato anterior não contam.
+      pt: Os líderes caem ou ficam isolados em momentos aleatórios. Quais informações de um mandato anterior o nó ainda está usando? Respostas de um mandato anterior não contam.
     points: 10
     scenario: faults.yaml
     runs: 15
@@ -82,7 +82,7 @@ tests:
   - name: { en: a late Append, pt: um Append atrasado }
     hint:
       en: Node 2 has answered for two sales. Then it gets an older Append with only the first one. Does the second conflict with anything?
-      pt: O nó 2 respondeu por duas vendas. Depois recebe um Append mais antigo, só com a primeira. A segunda conflita com alguma coisa?
+      pt: O nó 2 confirmou o recebimento de duas vendas. Depois recebe um Append mais antigo, só com a primeira. A segunda conflita com alguma coisa?
     points: 5
     scenario: late.yaml
     runs: 2

@@ -7,7 +7,7 @@ tests:
   - name: { en: three nodes follow the highest, pt: três nós seguem o maior }
     hint:
       en: If nodes do not agree, does the winner tell the others, and also publish LeaderChanged for itself? If two nodes win, or one wins twice, a node passes smaller numbers on, or sends its own more than once.
-      pt: Se os nós não concordam, o vencedor avisa os outros, e também publica LeaderChanged para si mesmo? Se dois nós vencem, ou um vence duas vezes, um nó repassa números menores, ou manda o seu mais de uma vez.
+      pt: Se os nós discordam, verifique se o vencedor avisa os outros e se também publica LeaderChanged para si mesmo. Se dois nós vencem, ou se um vence duas vezes, algum nó está repassando números menores ou enviando o seu mais de uma vez.
     points: 20
     set: [cluster.nodes=3]
     runs: 10
@@ -25,7 +25,7 @@ tests:
   - name: { en: one node starts, pt: um nó começa }
     hint:
       en: Only node 8 starts. The others must take part when the first message reaches them, each with its own number. If there are hundreds of messages, who stops the one about the winner when it has gone around? If there are too few, who tells the others that 47 has won?
-      pt: Só o nó 8 começa. Os outros devem participar quando a primeira mensagem chega até eles, cada um com seu próprio número. Se há centenas de mensagens, quem para a do vencedor depois de uma volta? Se há poucas, quem avisa aos outros que 47 venceu?
+      pt: Só o nó 8 começa. Os outros devem participar quando a primeira mensagem chega até eles, cada um com seu próprio número. Se houve centenas de mensagens, quem deveria reter o anúncio do vencedor depois de uma volta? Se houve poucas, quem deveria avisar os outros de que o nó 47 venceu?
     points: 20
     scenario: one.yaml
     runs: 3
@@ -34,16 +34,16 @@ tests:
   - name: { en: "a node alone leads, and one of three", pt: "um nó sozinho lidera, e um de três" }
     hint:
       en: On a ring of one, the next node is the node itself, and nobody sends a message to itself. It leads at once, and publishes LeaderChanged, as every winner does.
-      pt: Em um anel de um nó, o nó seguinte é ele mesmo, e ninguém manda uma mensagem para si mesmo. Ele lidera logo, e publica LeaderChanged, como todo vencedor.
+      pt: Em um anel de um nó, o nó seguinte é ele mesmo, e ninguém envia mensagens a si mesmo. Ele assume a liderança de imediato e publica LeaderChanged, como todo vencedor.
     points: 10
     set: [cluster.nodes=1|3]
     runs: 4
     ids: random
     leader: highest
-  - name: { en: no more messages than needed, pt: sem mensagens demais }
+  - name: { en: no more messages than needed, pt: só as mensagens necessárias }
     hint:
       en: In the worst order each number travels as far as it can, n (n + 1) / 2 messages, and n more tell who won. What does a node do with a smaller number when it has sent its own? And who stops the message about the winner?
-      pt: "Na pior ordem, cada número vai o mais longe que pode: n (n + 1) / 2 mensagens, e mais n dizem quem venceu. O que um nó faz com um número menor quando já mandou o seu? E quem para a mensagem do vencedor?"
+      pt: "Na pior ordem, cada número percorre a maior distância possível: são n (n + 1) / 2 mensagens, mais n para anunciar o vencedor. O que um nó faz com um número menor depois de já ter enviado o seu? E quem retém o anúncio do vencedor?"
     points: 20
     scenario: worst.yaml
     runs: 3
@@ -52,7 +52,7 @@ tests:
   - name: { en: two of seven nodes start, pt: dois de sete nós começam }
     hint:
       en: Nodes 6 and 11 start, and neither is the highest. Each node sends its own number at most once, and the message about the winner goes around once.
-      pt: Os nós 6 e 11 começam, e nenhum é o maior. Cada nó manda seu próprio número no máximo uma vez, e a mensagem do vencedor dá uma só volta.
+      pt: Os nós 6 e 11 começam, e nenhum é o maior. Cada nó envia o próprio número no máximo uma vez, e o anúncio do vencedor dá uma só volta.
     points: 10
     scenario: two.yaml
     runs: 3
