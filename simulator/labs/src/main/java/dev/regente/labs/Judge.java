@@ -5,7 +5,6 @@ import dev.regente.sim.algorithm.PaperAlgorithm;
 import dev.regente.sim.algorithm.SimulatedAlgorithm;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Choices;
-import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.World;
@@ -23,12 +22,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs a student's kernel through the tests of a lab. Results depend only on virtual time and counted events. */
 record Judge(Lab lab, KernelFactory kernels) {
@@ -125,14 +125,13 @@ record Judge(Lab lab, KernelFactory kernels) {
     private Run run(Lab.Test test, long seed, List<Checker> watchers) {
         kernels.begin(lab, test, seed);
         StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
-        RunningNodes runningNodes = new RunningNodes();
         Scenario scenario = scenario(test, seed);
         List<Checker> all = new ArrayList<>(watchers);
         all.add(new FollowCheck(lab.follows(), scenario.cluster()));
-        all.addAll(List.of(runningNodes, system.successorCheck, system.clients));
+        all.addAll(List.of(system.successorCheck, system.clients));
         ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.end();
-        String reason = reason(test, outcome, runningNodes);
+        String reason = reason(test, outcome, system.world);
         return new Run(outcome, reason == null ? system.clients.missing() : reason);
     }
 
@@ -158,18 +157,14 @@ record Judge(Lab lab, KernelFactory kernels) {
     /** Returns distinct random ids in random order. */
     private static List<Integer> ids(int count, long seed) {
         Random random = new Random(seed);
-        List<Integer> ids = new ArrayList<>();
-        while (ids.size() < count) {
-            int id = 1 + random.nextInt(Math.max(HIGHEST_ID, 2 * count));
-            if (!ids.contains(id)) {
-                ids.add(id);
-            }
-        }
-        return ids;
+        return Stream.generate(() -> 1 + random.nextInt(Math.max(HIGHEST_ID, 2 * count)))
+                .distinct()
+                .limit(count)
+                .toList();
     }
 
     /** Returns why a run failed; null if it passed. */
-    private static String reason(Lab.Test test, ScenarioRun.Outcome outcome, RunningNodes runningNodes) {
+    private static String reason(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
         if (!outcome.held()) {
             return outcome.firstFailure();
         }
@@ -177,12 +172,15 @@ record Judge(Lab lab, KernelFactory kernels) {
         if (test.leader() != Lab.Leader.NOT_ASKED && leader == null) {
             return "leader: the running nodes do not agree on one";
         }
-        if (test.leader() == Lab.Leader.HIGHEST && !leader.equals(runningNodes.highest())) {
-            return "leader: node " + leader + " leads, and node " + runningNodes.highest()
-                    + " is the highest that runs";
+        IntSummaryStatistics running = world.nodes().stream()
+                .filter(world::isUp)
+                .mapToInt(NodeId::number)
+                .summaryStatistics();
+        if (test.leader() == Lab.Leader.HIGHEST && !leader.equals(running.getMax())) {
+            return "leader: node " + leader + " leads, and node " + running.getMax() + " is the highest that runs";
         }
-        if (test.leader() == Lab.Leader.LOWEST && !leader.equals(runningNodes.lowest())) {
-            return "leader: node " + leader + " leads, and node " + runningNodes.lowest() + " is the lowest that runs";
+        if (test.leader() == Lab.Leader.LOWEST && !leader.equals(running.getMin())) {
+            return "leader: node " + leader + " leads, and node " + running.getMin() + " is the lowest that runs";
         }
         long sent = RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
         if (test.messages() >= 0 && sent > test.messages()) {
@@ -195,28 +193,6 @@ record Judge(Lab lab, KernelFactory kernels) {
             return "no node waits for a random time: give a timer a range, or call choose";
         }
         return null;
-    }
-
-    /** Records which nodes run at the end of a run. */
-    private static final class RunningNodes implements Checker {
-        private final TreeSet<NodeId> running = new TreeSet<>();
-
-        @Override
-        public void after(Occurrence occurrence, World world) {
-            if (occurrence.kind() == Occurrence.Kind.STARTED) {
-                running.add(occurrence.node());
-            } else if (occurrence.kind() == Occurrence.Kind.CRASHED) {
-                running.remove(occurrence.node());
-            }
-        }
-
-        Integer highest() {
-            return running.isEmpty() ? null : running.last().number();
-        }
-
-        Integer lowest() {
-            return running.isEmpty() ? null : running.first().number();
-        }
     }
 
     /** An election system with the student's kernels. */
@@ -232,6 +208,7 @@ record Judge(Lab lab, KernelFactory kernels) {
                 place -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(place) : place));
 
         private final SalesClients clients;
+        private World world;
 
         StudentSystem(SalesClients clients) {
             this.clients = clients;
@@ -249,7 +226,10 @@ record Judge(Lab lab, KernelFactory kernels) {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            return new AlgorithmRun(algorithm, scenario, clients::schedule);
+            return new AlgorithmRun(algorithm, scenario, (simulation, view) -> {
+                world = simulation;
+                clients.schedule(simulation, view);
+            });
         }
     }
 }
