@@ -146,11 +146,7 @@ final class GradeSheet {
     }
 
     private String name(List<String> row) {
-        List<String> names = rows.get(head);
-        return IntStream.range(0, names.size())
-                .filter(i -> NAMES.matcher(names.get(i).strip()).matches())
-                .mapToObj(row::get)
-                .collect(Collectors.joining(" "));
+        return columns(NAMES).mapToObj(row::get).collect(Collectors.joining(" "));
     }
 
     /** Returns the words of a name in alphabetical order: some tables begin with the last name. */
@@ -218,11 +214,13 @@ final class GradeSheet {
 
     /** Returns the index of the first column with such a name; -1 if there is none. */
     private int index(Pattern name) {
+        return columns(name).findFirst().orElse(-1);
+    }
+
+    private IntStream columns(Pattern name) {
         List<String> names = rows.get(head);
         return IntStream.range(0, names.size())
-                .filter(i -> name.matcher(names.get(i).strip()).matches())
-                .findFirst()
-                .orElse(-1);
+                .filter(i -> name.matcher(names.get(i).strip()).matches());
     }
 
     /** Whether these are the names of the columns. */

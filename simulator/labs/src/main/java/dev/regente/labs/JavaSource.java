@@ -85,7 +85,7 @@ record JavaSource(
                 i++;
                 continue;
             } else if (text.startsWith("//", i)) {
-                while (i < text.length() && !isLineEnd(text.charAt(i))) {
+                while (i < text.length() && !PlainText.isLineEnd(text.charAt(i))) {
                     i++;
                 }
                 continue;
@@ -110,10 +110,6 @@ record JavaSource(
         return tokens;
     }
 
-    private static boolean isLineEnd(char c) {
-        return c == '\n' || c == '\r';
-    }
-
     private static int orEnd(String text, int found, int length) {
         return found < 0 ? text.length() : found + length;
     }
@@ -124,7 +120,7 @@ record JavaSource(
                 return i + quote.length();
             } else if (text.charAt(i) == '\\') {
                 i++;
-            } else if (oneLine && isLineEnd(text.charAt(i))) {
+            } else if (oneLine && PlainText.isLineEnd(text.charAt(i))) {
                 return i;
             }
         }

@@ -168,13 +168,11 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
     }
 
     private Lab withTests(UnaryOperator<Test> change) {
-        return new Lab(
-                name,
-                title,
-                kernel,
-                successorOnly,
-                follows,
-                tests.stream().map(change).toList());
+        return with(tests.stream().map(change).toList());
+    }
+
+    private Lab with(List<Test> others) {
+        return new Lab(name, title, kernel, successorOnly, follows, others);
     }
 
     int points() {
@@ -183,7 +181,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
 
     /** Returns this lab without its other tests, which may be hidden. */
     Lab only(Test test) {
-        return new Lab(name, title, kernel, successorOnly, follows, List.of(test));
+        return with(List.of(test));
     }
 
     /**

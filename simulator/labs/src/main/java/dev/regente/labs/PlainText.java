@@ -35,6 +35,10 @@ final class PlainText {
                 .strip();
     }
 
+    static boolean isLineEnd(char c) {
+        return c == '\n' || c == '\r';
+    }
+
     /** Shortens a text of a submission, which may be of any length, for a message. */
     static String brief(String text) {
         return text.length() <= 600 ? text : text.substring(0, 600) + "...";

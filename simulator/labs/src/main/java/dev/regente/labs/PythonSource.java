@@ -76,10 +76,10 @@ record PythonSource(String name, String text, List<String> tokens) implements So
             char c = text.charAt(i);
             end = i + 1;
             if (c == '#') {
-                while (end < text.length() && !isLineEnd(text.charAt(end))) {
+                while (end < text.length() && !PlainText.isLineEnd(text.charAt(end))) {
                     end++;
                 }
-            } else if (isLineEnd(c) && depth <= 0) {
+            } else if (PlainText.isLineEnd(c) && depth <= 0) {
                 statement = endStatement(tokens, statement);
             } else if (!Character.isWhitespace(c)) {
                 depth += "([{".indexOf(c) >= 0 ? 1 : ")]}".indexOf(c) >= 0 ? -1 : 0;
@@ -89,10 +89,6 @@ record PythonSource(String name, String text, List<String> tokens) implements So
         }
         endStatement(tokens, statement);
         return tokens;
-    }
-
-    private static boolean isLineEnd(char c) {
-        return c == '\n' || c == '\r';
     }
 
     /** Ends the statement that begins at this token, or removes it if it is a docstring. Returns where the next begins. */
@@ -119,7 +115,7 @@ record PythonSource(String name, String text, List<String> tokens) implements So
         for (end = start + quote.length(); end < text.length(); end += text.charAt(end) == '\\' ? 2 : 1) {
             if (text.startsWith(quote, end)) {
                 return end + quote.length();
-            } else if (quote.length() == 1 && isLineEnd(text.charAt(end))) {
+            } else if (quote.length() == 1 && PlainText.isLineEnd(text.charAt(end))) {
                 return end;
             }
         }

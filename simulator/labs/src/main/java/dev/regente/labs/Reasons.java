@@ -31,17 +31,11 @@ final class Reasons {
      */
     private record Sentence(List<String> english, List<Integer> places, String translation) {
         static Sentence of(String english, String translation) {
-            List<String> texts = new ArrayList<>();
-            List<Integer> places = new ArrayList<>();
-            Matcher place = PLACE.matcher(english);
-            int end = 0;
-            while (place.find()) {
-                texts.add(english.substring(end, place.start()));
-                places.add(Integer.valueOf(place.group(1)));
-                end = place.end();
-            }
-            texts.add(english.substring(end));
-            return new Sentence(texts, places, translation);
+            List<Integer> places = PLACE.matcher(english)
+                    .results()
+                    .map(place -> Integer.valueOf(place.group(1)))
+                    .toList();
+            return new Sentence(List.of(PLACE.split(english, -1)), places, translation);
         }
 
         /**

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Chooses what to compile from the files of a submission: the file with the student's class, and the files whose types
@@ -123,17 +124,7 @@ final class Selection {
     }
 
     private static boolean isAside(SourceFile file) {
-        StringBuilder word = new StringBuilder();
-        for (char c : (file.name().toLowerCase(Locale.ROOT) + "/").toCharArray()) {
-            if (Character.isLetter(c)) {
-                word.append(c);
-            } else if (ASIDE.contains(word.toString())) {
-                return true;
-            } else {
-                word.setLength(0);
-            }
-        }
-        return false;
+        return Stream.of(file.name().toLowerCase(Locale.ROOT).split("\\P{L}+")).anyMatch(ASIDE::contains);
     }
 
     /** Removes the files that match, unless nothing would be left. */

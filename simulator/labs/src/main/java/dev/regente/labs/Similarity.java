@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -54,12 +55,15 @@ final class Similarity {
     List<Pair> atLeast(int percent) {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
-            for (int j = i + 1; j < programs.size(); j++) {
-                Program first = programs.get(i);
-                Program second = programs.get(j);
+            Program first = programs.get(i);
+            Set<Integer> ofFirst = new HashSet<>(first.sequences()); // looked up, never iterated
+            for (Program second : programs.subList(i + 1, programs.size())) {
                 int size = Math.min(first.sequences().size(), second.sequences().size());
                 if (size >= SEQUENCE_LENGTH && !(first.published() && second.published())) {
-                    int alike = 100 * shared(first.sequences(), second.sequences()) / size;
+                    int shared = (int) second.sequences().stream()
+                            .filter(ofFirst::contains)
+                            .count();
+                    int alike = 100 * shared / size;
                     if (alike >= percent) {
                         pairs.add(new Pair(first, second, alike));
                     }
@@ -68,25 +72,6 @@ final class Similarity {
         }
         pairs.sort((a, b) -> Integer.compare(b.percent(), a.percent()));
         return pairs;
-    }
-
-    private static int shared(List<Integer> first, List<Integer> second) {
-        int shared = 0;
-        int i = 0;
-        int j = 0;
-        while (i < first.size() && j < second.size()) {
-            int order = first.get(i).compareTo(second.get(j));
-            if (order == 0) {
-                shared++;
-                i++;
-                j++;
-            } else if (order < 0) {
-                i++;
-            } else {
-                j++;
-            }
-        }
-        return shared;
     }
 
     private static List<Integer> sequences(List<? extends SourceFile> sources) {
