@@ -46,13 +46,8 @@ public final class Algorithms {
     private static final Map<String, Set<Assumption>> ORDERED_RING =
             oneLeader(Assumption.NO_CRASH, Assumption.NO_LOSS, Assumption.NO_DUPLICATES, Assumption.FIFO);
 
-    private static final SimulatedAlgorithm BULLY = new PaperAlgorithm(
-            "bully",
-            "Bully as textbooks have it, without failure detector",
-            CRASH_STOP,
-            false,
-            true,
-            TextbookBully::new);
+    private static final SimulatedAlgorithm BULLY = fullyConnected(
+            "bully", "Bully as textbooks have it, without failure detector", CRASH_STOP, TextbookBully::new);
 
     private static final SimulatedAlgorithm LIST_RING = new ClassicRingAlgorithm(
             "list-ring",
@@ -192,17 +187,10 @@ public final class Algorithms {
                     + " of your own cannot be run here (cluster.algorithm)");
         }
         String name = algorithm.substring(algorithm.indexOf(':') + 1).strip();
-        if (algorithm.startsWith(PROCESS_PREFIX)) {
-            return new PaperAlgorithm(
-                    algorithm,
-                    "a program of your own",
-                    Map.of(),
-                    false,
-                    true,
-                    providers.next().findProgram(name));
-        }
-        Function<Setting, Kernel<?>> kernels = providers.next().find(name);
-        return new PaperAlgorithm(algorithm, "a class of your own", Map.of(), false, true, kernels);
+        KernelClasses kernels = providers.next();
+        return algorithm.startsWith(PROCESS_PREFIX)
+                ? fullyConnected(algorithm, "a program of your own", Map.of(), kernels.findProgram(name))
+                : fullyConnected(algorithm, "a class of your own", Map.of(), kernels.find(name));
     }
 
     private static Map<String, Set<Assumption>> oneLeader(Assumption first, Assumption... more) {

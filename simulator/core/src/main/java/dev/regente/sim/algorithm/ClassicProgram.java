@@ -35,7 +35,7 @@ public final class ClassicProgram implements Program {
         Kernel<ElectionMessage> kernel = kernels.make(node, started.add(node));
         boolean oracle = cluster.detector().oracle();
         return List.of(
-                new Part<>(SimulatedAlgorithm.PART, oracle ? DetectorKernel.wrap(kernel, node, cluster) : kernel));
+                new Part<>(SimulatedAlgorithm.PART, oracle ? new DetectorKernel(kernel, node, cluster) : kernel));
     }
 
     @Override

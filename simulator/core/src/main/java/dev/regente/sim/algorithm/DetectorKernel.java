@@ -33,22 +33,16 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
     private final boolean perfect;
     private final TreeSet<NodeId> suspected = new TreeSet<>();
 
-    private DetectorKernel(Kernel<ElectionMessage> algorithm, List<NodeId> higher, long timeoutNanos, boolean perfect) {
-        this.perfect = perfect;
-        this.algorithm = algorithm;
-        this.higher = higher;
-        this.timeoutNanos = timeoutNanos;
-    }
-
     /** Connects the kernel of this node, which is of level {@code classic}, to the oracle of this cluster. */
-    static DetectorKernel wrap(Kernel<ElectionMessage> algorithm, NodeId node, Scenario.Cluster cluster) {
+    DetectorKernel(Kernel<ElectionMessage> algorithm, NodeId node, Scenario.Cluster cluster) {
         if (!(algorithm instanceof ClassicBully) && !(algorithm instanceof ClassicRing)) {
             throw new IllegalArgumentException(algorithm.getClass() + " is no kernel of level classic");
         }
-        List<NodeId> higher =
+        this.algorithm = algorithm;
+        this.higher =
                 cluster.ids().stream().filter(id -> id.compareTo(node) > 0).toList();
-        return new DetectorKernel(
-                algorithm, higher, cluster.timeoutNanos(), cluster.detector().kind() == Detector.Kind.PERFECT);
+        this.timeoutNanos = cluster.timeoutNanos();
+        this.perfect = cluster.detector().kind() == Detector.Kind.PERFECT;
     }
 
     private NodeId leader() {

@@ -42,11 +42,6 @@ public final class Causes implements Checker {
     private int[] cause = new int[256];
     private int size;
 
-    /** Creates a recorder for violations that any change of the named nodes may have caused. */
-    public Causes() {
-        this(notice -> false);
-    }
-
     /**
      * Creates a recorder for violations in which nodes hold something that only one may hold, such as the lead.
      *

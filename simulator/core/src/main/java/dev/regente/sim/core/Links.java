@@ -207,7 +207,7 @@ final class Links {
 
     void healAll() {
         List<SimNode> nodes = simulation.nodes.all;
-        nodes.forEach(node -> node.links.clearCuts());
+        nodes.forEach(node -> node.links.forEach(link -> link.cuts = 0));
         for (SimNode a : nodes) {
             for (SimNode b : a.peers()) {
                 if (a.index < b.index) {

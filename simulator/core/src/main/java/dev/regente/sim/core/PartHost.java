@@ -8,6 +8,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -141,14 +142,20 @@ final class PartHost<M> implements Host<M> {
     /** The running timers by name, each with the moment of virtual time at which it is due. */
     SortedMap<String, Long> runningTimers() {
         SortedMap<String, Long> running = new TreeMap<>();
-        if (timers != null) {
-            for (Timer timer : timers.values()) {
-                if (timer.running) {
-                    running.put(timer.name, timer.due);
-                }
-            }
-        }
+        runningInOrder().forEach(timer -> running.put(timer.name, timer.due));
         return running;
+    }
+
+    /** The running timers, in the order of their starts. */
+    private List<Timer> runningInOrder() {
+        List<Timer> running = new ArrayList<>(allTimers());
+        running.removeIf(timer -> !timer.running);
+        running.sort(Comparator.comparingLong(timer -> timer.order));
+        return running;
+    }
+
+    private Collection<Timer> allTimers() {
+        return timers == null ? List.of() : timers.values();
     }
 
     /** Forgets the timers of a process that has ended. */
@@ -159,23 +166,15 @@ final class PartHost<M> implements Host<M> {
 
     /** Reschedules all running timers after the node's clock was set. */
     void rescheduleTimers() {
-        List<Timer> running = new ArrayList<>();
-        if (timers != null) {
-            running.addAll(timers.values());
-        }
-        running.removeIf(timer -> !timer.running);
-        running.sort(Comparator.comparingLong(timer -> timer.order));
-        running.forEach(timer -> start(timer, timer.localDue));
+        runningInOrder().forEach(timer -> start(timer, timer.localDue));
     }
 
     /** Subtracts {@code nanos} from all times. */
     void subtractTime(long nanos) {
         lastAskNanos -= nanos;
-        if (timers != null) {
-            timers.values().forEach(timer -> {
-                timer.due -= nanos;
-                timer.cause = -1;
-            });
+        for (Timer timer : allTimers()) {
+            timer.due -= nanos;
+            timer.cause = -1;
         }
     }
 
@@ -278,7 +277,7 @@ final class PartHost<M> implements Host<M> {
     }
 
     int timerCount() {
-        return timers == null ? 0 : timers.size();
+        return allTimers().size();
     }
 
     private void requireHandling() {

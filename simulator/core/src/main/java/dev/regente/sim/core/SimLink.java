@@ -1,5 +1,7 @@
 package dev.regente.sim.core;
 
+import java.util.function.Consumer;
+
 /** The link from one node to another; created when it is first used. */
 final class SimLink {
     final SimNode from;
@@ -102,18 +104,10 @@ final class SimLink {
             return at;
         }
 
-        void subtractTime(long nanos) {
+        void forEach(Consumer<SimLink> action) {
             for (int i = 0; slots != null && i < slots.length; i++) {
                 if (slots[i] != null) {
-                    slots[i].lastArrival -= nanos;
-                }
-            }
-        }
-
-        void clearCuts() {
-            for (int i = 0; slots != null && i < slots.length; i++) {
-                if (slots[i] != null) {
-                    slots[i].cuts = 0;
+                    action.accept(slots[i]);
                 }
             }
         }

@@ -180,7 +180,7 @@ final class SimNode {
         clock = clock.afterRestart(nanos);
         busyUntil -= nanos;
         needsHash = false;
-        links.subtractTime(nanos);
+        links.forEach(link -> link.lastArrival -= nanos);
         parts.forEach(part -> part.subtractTime(nanos));
     }
 

@@ -53,16 +53,11 @@ final class AgreedLeaderCheck implements Checker {
         List<NodeId> running = world.nodes().stream()
                 .filter(node -> world.isUp(node) && !world.isPaused(node))
                 .toList();
-        if (2 * running.size() <= world.nodes().size()) {
-            return false;
-        }
-        for (NodeId from : running) {
-            for (NodeId to : running) {
-                if (!from.equals(to) && !world.connected(from, to)) {
-                    return false;
-                }
-            }
-        }
-        return true;
+        return 2 * running.size() > world.nodes().size()
+                && running.stream().allMatch(from -> reachesAll(from, running, world));
+    }
+
+    private static boolean reachesAll(NodeId from, List<NodeId> nodes, World world) {
+        return nodes.stream().allMatch(to -> from.equals(to) || world.connected(from, to));
     }
 }

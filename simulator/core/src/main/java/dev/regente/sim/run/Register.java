@@ -31,7 +31,7 @@ final class Register implements Checker {
     private record Lead(long untilNanos, boolean writable) {}
 
     /** A write that a node has begun. */
-    private record Write(NodeId node, int incarnation, long token, int lead) {}
+    private record Write(long token, int lead) {}
 
     private final Simulation simulation;
     private final LeaderView view;
@@ -103,7 +103,7 @@ final class Register implements Checker {
 
     private void check(NodeId node, int incarnation, long work) {
         if (view.leads(node, simulation)) {
-            Write write = new Write(node, incarnation, view.token(node), view.leadNumber(node));
+            Write write = new Write(view.token(node), view.leadNumber(node));
             after(work, node, incarnation, () -> write(write));
         }
     }

@@ -108,16 +108,11 @@ public record RunFile(
         RunTrail.Recorder recorder = new RunTrail.Recorder();
         Choices again = Choices.replay(outcome.choices().recording());
         run.run(again, List.of(recorder));
-        RunFile plain = of(outcome);
-        return new RunFile(
-                plain.scenario,
-                plain.choices,
-                plain.fingerprint,
-                plain.violation,
-                recorder.trail(),
-                plain.program,
-                plain.jdk,
-                List.of());
+        return of(outcome).withTrail(recorder.trail());
+    }
+
+    private RunFile withTrail(RunTrail other) {
+        return new RunFile(scenario, choices, fingerprint, violation, other, program, jdk, moves);
     }
 
     /** Formats the file. */

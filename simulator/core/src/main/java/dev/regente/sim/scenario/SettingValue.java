@@ -19,7 +19,8 @@ final class SettingValue {
 
     private static boolean isList(String text) {
         try {
-            return text.startsWith("[") && read(YamlTree.setting("", text)).equals(text);
+            return text.startsWith("[")
+                    && read(YamlTree.setting("", text, null)).equals(text);
         } catch (ScenarioException e) {
             return false; // a text that begins with a bracket
         }

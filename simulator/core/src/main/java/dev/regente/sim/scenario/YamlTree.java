@@ -89,12 +89,7 @@ public final class YamlTree {
         }
     }
 
-    /** Parses a value given on the command line, which names no files. */
-    static YamlTree setting(String source, String value) {
-        return setting(source, value, null);
-    }
-
-    /** Parses a value given on the command line. */
+    /** Parses a value given on the command line; {@code files} is null if it may name none. */
     public static YamlTree setting(String source, String value, DataFiles files) {
         YamlEvents events = new YamlEvents(value);
         try {
@@ -255,18 +250,19 @@ public final class YamlTree {
 
     /** The keys, in the order of the text. */
     public List<String> keys() {
+        return List.copyOf(fields().keySet());
+    }
+
+    private Map<String, Field> fields() {
         if (fields == null) {
             throw error("keys with values are expected here");
         }
-        return List.copyOf(fields.keySet());
+        return fields;
     }
 
     /** The value of this key, or null if it is absent. */
     public YamlTree get(String key) {
-        if (fields == null) {
-            throw error("keys with values are expected here");
-        }
-        Field field = fields.get(key);
+        Field field = fields().get(key);
         return field == null ? null : field.value();
     }
 
@@ -318,7 +314,7 @@ public final class YamlTree {
     }
 
     /** Rejects every other key, and suggests the one that was probably meant. */
-    YamlTree allowOnly(List<String> known) {
+    void allowOnly(List<String> known) {
         for (String key : keys()) {
             if (!known.contains(key)) {
                 throw fields.get(key)
@@ -327,7 +323,6 @@ public final class YamlTree {
                                 + String.join(", ", known) + ")");
             }
         }
-        return this;
     }
 
     /** Formats this value as YAML on one line. */

@@ -34,7 +34,7 @@ class RunDiffTest {
 
     @Test
     void everyEventRefersToItsCause() {
-        Causes causes = new Causes();
+        Causes causes = new Causes(notice -> false);
         List<String> wrong = new ArrayList<>();
         List<List<Occurrence.Sent>> sent = new ArrayList<>();
         List<NodeId> nodes = new ArrayList<>();
