@@ -3,6 +3,7 @@ package dev.regente.sim.experiment;
 import static dev.regente.sim.experiment.PaperWorld.range;
 
 import dev.regente.sim.stats.Chart;
+import dev.regente.sim.stats.Interval;
 import dev.regente.sim.stats.Sample;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,9 +11,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** Compares theory and simulation of ring elections: all rings of a few nodes, and random rings of many. */
 record RingTheory(Comparison table, long seed, int runs) {
@@ -74,7 +75,7 @@ record RingTheory(Comparison table, long seed, int runs) {
 
     private void everyOrder(int n) {
         List<int[]> rings = new ArrayList<>();
-        everyRing(n, rings::add);
+        addRings(n, List.of(n), rings); // each circular order once
         Sample chang = new Sample();
         Sample hirschberg = new Sample();
         Sample phases = new Sample();
@@ -104,24 +105,14 @@ record RingTheory(Comparison table, long seed, int runs) {
                 rings.stream().filter(differs).count());
     }
 
-    /** Passes each circular order of 1 to n once, starting with the largest number. */
-    static void everyRing(int n, Consumer<int[]> each) {
-        int[] ring = new int[n];
-        ring[0] = n;
-        permute(ring, 1, new boolean[n], each);
-    }
-
-    private static void permute(int[] ring, int place, boolean[] used, Consumer<int[]> each) {
-        if (place == ring.length) {
-            each.accept(ring.clone());
-            return;
+    /** Adds each order of 1 to n that begins with these ids. */
+    private static void addRings(int n, List<Integer> first, List<int[]> rings) {
+        if (first.size() == n) {
+            rings.add(first.stream().mapToInt(Integer::intValue).toArray());
         }
-        for (int id = 1; id < ring.length; id++) {
-            if (!used[id]) {
-                used[id] = true;
-                ring[place] = id;
-                permute(ring, place + 1, used, each);
-                used[id] = false;
+        for (int id = 1; id <= n; id++) {
+            if (!first.contains(id)) {
+                addRings(n, Stream.concat(first.stream(), Stream.of(id)).toList(), rings);
             }
         }
     }
@@ -207,22 +198,18 @@ record RingTheory(Comparison table, long seed, int runs) {
         Map<String, String> names = Map.of(
                 CHANG_ROBERTS, "Chang-Roberts", HIRSCHBERG_SINCLAIR, "Hirschberg-Sinclair", "dkr", "Dolev-Klawe-Rodeh");
         for (String algorithm : List.of(CHANG_ROBERTS, HIRSCHBERG_SINCLAIR, "dkr")) {
-            List<Comparison.Row> rows = table.rows().stream()
-                    .filter(row ->
-                            row.section().equals(RANDOM) && row.algorithm().equals(algorithm))
-                    .toList();
-            double[] nodes = column(rows, Comparison.Row::nodes);
-            chart.line(names.get(algorithm) + ", theory", nodes, column(rows, Comparison.Row::theory));
-            chart.points(
-                    names.get(algorithm) + ", simulated",
-                    nodes,
-                    column(rows, row -> row.measured().estimate()),
-                    column(rows, row -> row.measured().halfWidth()));
+            List<Chart.Point> theory = new ArrayList<>();
+            List<Chart.Point> simulated = new ArrayList<>();
+            for (Comparison.Row row : table.rows()) {
+                if (row.section().equals(RANDOM) && row.algorithm().equals(algorithm)) {
+                    Interval measured = row.measured();
+                    theory.add(new Chart.Point(row.nodes(), row.theory()));
+                    simulated.add(new Chart.Point(row.nodes(), measured.estimate(), measured.halfWidth()));
+                }
+            }
+            chart.line(names.get(algorithm) + ", theory", theory);
+            chart.points(names.get(algorithm) + ", simulated", simulated);
         }
         return chart;
-    }
-
-    private static double[] column(List<Comparison.Row> rows, ToDoubleFunction<Comparison.Row> value) {
-        return rows.stream().mapToDouble(value).toArray();
     }
 }

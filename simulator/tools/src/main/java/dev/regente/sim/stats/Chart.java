@@ -6,7 +6,6 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 
 /**
  * A chart of lines, and of points with intervals, as SVG. It is made for a column of a paper, 84 mm wide, where its
@@ -37,7 +36,12 @@ public final class Chart {
     private static final int MAX_SERIES = 2 * COLOURS.length;
 
     /** A point with half the width of its interval. */
-    private record Point(double x, double y, double halfWidth) {}
+    public record Point(double x, double y, double halfWidth) {
+        /** Creates a point without an interval. */
+        public Point(double x, double y) {
+            this(x, y, 0);
+        }
+    }
 
     /**
      * A series.
@@ -83,29 +87,26 @@ public final class Chart {
     }
 
     /** Adds a line without points. */
-    public Chart line(String name, double[] x, double[] y) {
-        return add(name, x, y, new double[x.length], false, true);
+    public Chart line(String name, List<Point> points) {
+        return add(new Series(name, points, false, true));
     }
 
-    /** Adds points with the half widths of their intervals. */
-    public Chart points(String name, double[] x, double[] y, double[] halfWidths) {
-        return add(name, x, y, halfWidths, true, false);
+    /** Adds points with their intervals. */
+    public Chart points(String name, List<Point> points) {
+        return add(new Series(name, points, true, false));
     }
 
-    /** Adds points with the half widths of their intervals, joined by a line. */
-    Chart joinedPoints(String name, double[] x, double[] y, double[] halfWidths) {
-        return add(name, x, y, halfWidths, true, true);
+    /** Adds points with their intervals, joined by a line. */
+    Chart joinedPoints(String name, List<Point> points) {
+        return add(new Series(name, points, true, true));
     }
 
-    private Chart add(String name, double[] x, double[] y, double[] halfWidths, boolean marked, boolean joined) {
+    private Chart add(Series more) {
         if (series.size() == MAX_SERIES) {
             throw new IllegalArgumentException("a chart has at most " + MAX_SERIES
                     + " series that can be told apart; choose some with --where AXIS=VALUE");
         }
-        List<Point> points = IntStream.range(0, x.length)
-                .mapToObj(i -> new Point(x[i], y[i], halfWidths[i]))
-                .toList();
-        series.add(new Series(name, points, marked, joined));
+        series.add(more);
         return this;
     }
 

@@ -45,6 +45,33 @@ public final class RunSummary {
     }
 
     /**
+     * The values of one metric at one point of the grid.
+     *
+     * @param runs the number of runs at this point, also of those without a value
+     * @param isShare whether the values are true and false
+     */
+    private record Cell(Map<String, String> point, String metric, Sample sample, int runs, boolean isShare) {
+        Interval mean() {
+            return isShare && sample.size() > 0
+                    ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).interval()
+                    : sample.meanInterval();
+        }
+
+        /** One run says nothing about how much others differ, except for a share. */
+        boolean hasInterval() {
+            return sample.size() > (isShare ? 0 : 1);
+        }
+
+        boolean hasDistribution() {
+            return sample.size() > 0 && !isShare;
+        }
+
+        int missing() {
+            return runs - sample.size();
+        }
+    }
+
+    /**
      * Reads all rows of a file.
      *
      * @throws IllegalArgumentException if a line is not a JSON object
@@ -148,20 +175,26 @@ public final class RunSummary {
     }
 
     /**
-     * Gives every point all metrics, even if no run there has a value. Adds a zero for each message type that a run did
-     * not send, because means are over all runs.
+     * Returns a cell for each point and metric, even if no run there has a value. Adds a zero for each message type that a
+     * run did not send, because means are over all runs.
+     *
+     * @param wanted the metrics to include; all if empty
      */
-    private void completeMetrics() {
-        Set<String> names = new TreeSet<>();
-        groups.values().forEach(group -> names.addAll(group.metrics.keySet()));
-        for (Group group : groups.values()) {
-            for (String name : names) {
+    private List<Cell> cells(List<String> wanted) {
+        List<String> included = metrics().stream()
+                .filter(name -> wanted.isEmpty() || wanted.contains(name))
+                .toList();
+        List<Cell> cells = new ArrayList<>();
+        groups.forEach((point, group) -> {
+            for (String name : included) {
                 Sample sample = group.metrics.computeIfAbsent(name, key -> new Sample());
                 while (name.startsWith(COUNTS) && sample.size() < group.rows) {
                     sample.add(0);
                 }
+                cells.add(new Cell(point, name, sample, group.rows, booleans.contains(name)));
             }
-        }
+        });
+        return cells;
     }
 
     /**
@@ -171,37 +204,19 @@ public final class RunSummary {
      * @param metrics the metrics to include; all if empty
      */
     public ResultTable table(List<String> metrics) {
-        completeMetrics();
         ResultTable table = new ResultTable(
                 "point", "metric", "runs", "mean", "low", "high", "deviation", "median", "p95", "p99", "min", "max");
-        groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
-            if (metrics.isEmpty() || metrics.contains(name)) {
-                boolean share = booleans.contains(name);
-                Interval mean = mean(name, sample);
-                List<Object> row = new ArrayList<>(List.of(point.isEmpty() ? "-" : named(point), name, sample.size()));
-                if (sample.size() == 0) {
-                    row.addAll(Arrays.asList(new Object[9]));
-                    table.row(row.toArray());
-                    return;
-                }
-                row.add(mean.estimate());
-                row.addAll(hasInterval(name, sample) ? List.of(mean.low(), mean.high()) : Arrays.asList(new Object[2]));
-                row.addAll(share ? Arrays.asList(new Object[6]) : distribution(sample));
-                table.row(row.toArray());
-            }
-        }));
+        for (Cell cell : cells(metrics)) {
+            int size = cell.sample.size();
+            Interval mean = cell.mean();
+            List<Object> row =
+                    new ArrayList<>(List.of(cell.point.isEmpty() ? "-" : named(cell.point), cell.metric, size));
+            row.add(size > 0 ? mean.estimate() : null);
+            row.addAll(cell.hasInterval() ? List.of(mean.low(), mean.high()) : Arrays.asList(new Object[2]));
+            row.addAll(cell.hasDistribution() ? distribution(cell.sample) : Arrays.asList(new Object[6]));
+            table.row(row.toArray());
+        }
         return table.withColumn("regente", programs());
-    }
-
-    /** One run says nothing about how much others differ, except for a share. */
-    private boolean hasInterval(String metric, Sample sample) {
-        return sample.size() > (booleans.contains(metric) ? 0 : 1);
-    }
-
-    private Interval mean(String metric, Sample sample) {
-        return booleans.contains(metric) && sample.size() > 0
-                ? new Proportion(Math.round(sample.mean() * sample.size()), sample.size()).interval()
-                : sample.meanInterval();
     }
 
     /**
@@ -210,31 +225,24 @@ public final class RunSummary {
      * @param metrics the metrics to include; all if empty
      */
     public ResultTable shortTable(List<String> metrics) {
-        completeMetrics();
+        List<Cell> cells = cells(metrics);
         String metric = metrics.size() == 1 ? Axis.ofMetric(metrics.get(0)) : "";
         ResultTable table = new ResultTable(metric, "runs", "mean", "95 % interval", "median", "99 %");
         // all rows of a metric have the decimal places of its narrowest interval
         Map<String, Integer> decimals = new HashMap<>();
-        groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
-            if (metrics.isEmpty() || metrics.contains(name)) {
-                decimals.merge(
-                        name, hasInterval(name, sample) ? mean(name, sample).decimals() : -1, Math::max);
-            }
-        }));
-        groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
-            if (metrics.isEmpty() || metrics.contains(name)) {
-                Interval mean = mean(name, sample);
-                DoubleFunction<String> text = value -> Numbers.fixed(value, decimals.get(name));
-                boolean hasMedian = sample.size() > 0 && !booleans.contains(name);
-                table.row(
-                        (point.isEmpty() ? "" : series(point)) + (metrics.size() == 1 ? "" : " " + name),
-                        sample.size() + (sample.size() == group.rows ? "" : " of " + group.rows),
-                        text.apply(mean.estimate()),
-                        hasInterval(name, sample) ? text.apply(mean.low()) + " to " + text.apply(mean.high()) : "-",
-                        hasMedian ? text.apply(sample.median()) : "-",
-                        hasMedian ? text.apply(sample.quantile(0.99)) : "-");
-            }
-        }));
+        cells.forEach(cell ->
+                decimals.merge(cell.metric, cell.hasInterval() ? cell.mean().decimals() : -1, Math::max));
+        for (Cell cell : cells) {
+            Interval mean = cell.mean();
+            DoubleFunction<String> text = value -> Numbers.fixed(value, decimals.get(cell.metric));
+            table.row(
+                    series(cell.point) + (metrics.size() == 1 ? "" : " " + cell.metric),
+                    cell.sample.size() + (cell.missing() == 0 ? "" : " of " + cell.runs),
+                    text.apply(mean.estimate()),
+                    cell.hasInterval() ? text.apply(mean.low()) + " to " + text.apply(mean.high()) : "-",
+                    cell.hasDistribution() ? text.apply(cell.sample.median()) : "-",
+                    cell.hasDistribution() ? text.apply(cell.sample.quantile(0.99)) : "-");
+        }
         return table;
     }
 
@@ -260,15 +268,12 @@ public final class RunSummary {
      * @param metrics the metrics to check; all if empty
      */
     public List<String> incomplete(List<String> metrics) {
-        List<String> all = new ArrayList<>();
-        groups.forEach((point, group) -> group.metrics.forEach((name, sample) -> {
-            if (sample.size() < group.rows && (metrics.isEmpty() || metrics.contains(name))) {
-                all.add((group.rows - sample.size()) + " of " + group.rows + " runs have no " + name
-                        + (point.isEmpty() ? "" : " at " + named(point))
-                        + (sample.size() == 0 ? "" : ": the mean of the others is biased"));
-            }
-        }));
-        return all;
+        return cells(metrics).stream()
+                .filter(cell -> cell.missing() > 0)
+                .map(cell -> cell.missing() + " of " + cell.runs + " runs have no " + cell.metric
+                        + (cell.point.isEmpty() ? "" : " at " + named(cell.point))
+                        + (cell.sample.size() == 0 ? "" : ": the mean of the others is biased"))
+                .toList();
     }
 
     private String named(Map<String, String> point) {
@@ -300,24 +305,17 @@ public final class RunSummary {
      * @throws IllegalArgumentException if no row has them
      */
     public Chart chart(String metric, String axis) {
-        completeMetrics();
         Axis places = Axis.of(axis, values(axis));
-        Map<String, List<double[]>> series = new LinkedHashMap<>();
+        Map<String, List<Chart.Point>> series = new LinkedHashMap<>();
         long missing = 0;
-        for (Map.Entry<Map<String, String>, Group> each : groups.entrySet()) {
-            Map<String, String> others = new LinkedHashMap<>(each.getKey());
+        for (Cell cell : cells(List.of(metric))) {
+            Map<String, String> others = new LinkedHashMap<>(cell.point);
             String place = others.remove(axis);
-            Sample sample = each.getValue().metrics.get(metric);
-            if (sample != null && place != null) {
-                missing += each.getValue().rows - sample.size();
-                if (sample.size() == 0) {
-                    continue;
-                }
-                series.computeIfAbsent(series(others), key -> new ArrayList<>()).add(new double[] {
-                    places.places().get(place),
-                    sample.mean(),
-                    sample.meanInterval().halfWidth()
-                });
+            missing += place == null ? 0 : cell.missing();
+            if (place != null && cell.sample.size() > 0) {
+                Interval mean = cell.sample.meanInterval();
+                series.computeIfAbsent(series(others), key -> new ArrayList<>())
+                        .add(new Chart.Point(places.places().get(place), mean.estimate(), mean.halfWidth()));
             }
         }
         if (series.isEmpty()) {
@@ -332,20 +330,14 @@ public final class RunSummary {
                         .map(value -> names.getOrDefault(Map.entry(axis, value), value))
                         .toList());
         series.forEach((name, points) -> {
-            points.sort(Comparator.comparingDouble(point -> point[0]));
-            double[] x = column(points, 0);
-            double[] y = column(points, 1);
+            points.sort(Comparator.comparingDouble(Chart.Point::x));
             if (places.names().isEmpty()) {
-                chart.joinedPoints(name, x, y, column(points, 2));
+                chart.joinedPoints(name, points);
             } else {
-                chart.points(name, x, y, column(points, 2));
+                chart.points(name, points);
             }
         });
         return chart;
-    }
-
-    private static double[] column(List<double[]> points, int number) {
-        return points.stream().mapToDouble(point -> point[number]).toArray();
     }
 
     /**
@@ -354,27 +346,21 @@ public final class RunSummary {
      * @throws IllegalArgumentException if no row has it
      */
     public Chart distribution(String metric) {
-        completeMetrics();
-        Chart chart = new Chart("", Axis.ofMetric(metric), "share of all runs").computedBy(programs());
-        boolean drawn = false;
-        for (Map.Entry<Map<String, String>, Group> each : groups.entrySet()) {
-            Sample sample = each.getValue().metrics.get(metric);
-            if (sample != null && sample.size() > 0) {
-                double[] values = sample.sorted();
-                double[] x = new double[2 * values.length - 1];
-                double[] y = new double[x.length];
-                for (int i = 0; i < x.length; i++) { // a step up at each value, then level to the next
-                    int counted = i / 2 + 1;
-                    x[i] = values[(i + 1) / 2];
-                    // the share of all runs: if some have no value, the line ends below 1
-                    y[i] = (double) counted / each.getValue().rows;
-                }
-                chart.line(series(each.getKey()), x, y);
-                drawn = true;
-            }
-        }
-        if (!drawn) {
+        List<Cell> cells = cells(List.of(metric));
+        cells.removeIf(cell -> cell.sample.size() == 0);
+        if (cells.isEmpty()) {
             throw new IllegalArgumentException("no row has the number " + metric);
+        }
+        Chart chart = new Chart("", Axis.ofMetric(metric), "share of all runs").computedBy(programs());
+        for (Cell cell : cells) {
+            double[] values = cell.sample.sorted();
+            List<Chart.Point> steps = new ArrayList<>();
+            for (int i = 0; i < 2 * values.length - 1; i++) { // a step up at each value, then level to the next
+                int counted = i / 2 + 1;
+                // the share of all runs: if some have no value, the line ends below 1
+                steps.add(new Chart.Point(values[(i + 1) / 2], (double) counted / cell.runs));
+            }
+            chart.line(series(cell.point), steps);
         }
         return chart;
     }

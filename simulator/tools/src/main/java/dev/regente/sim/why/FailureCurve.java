@@ -11,6 +11,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.Chart;
+import dev.regente.sim.stats.Interval;
 import dev.regente.sim.stats.Proportion;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,20 +65,18 @@ public record FailureCurve(SystemUnderTest system, RunFile file, int points, int
 
         /** Draws the share and its 95 % interval. */
         public String svg(String title) {
-            double[] x = column(Point::event);
             return new Chart(title, "event from which the rest is drawn anew", "share that fails: " + property)
-                    .line("share", x, column(Point::share))
-                    .line(
-                            "95 % from",
-                            x, column(point -> point.failed().interval().low()))
-                    .line(
-                            "95 % to",
-                            x, column(point -> point.failed().interval().high()))
+                    .line("share", line(Interval::estimate))
+                    .line("95 % from", line(Interval::low))
+                    .line("95 % to", line(Interval::high))
                     .svg();
         }
 
-        private double[] column(ToDoubleFunction<Point> value) {
-            return points.stream().mapToDouble(value).toArray();
+        private List<Chart.Point> line(ToDoubleFunction<Interval> height) {
+            return points.stream()
+                    .map(point -> new Chart.Point(
+                            point.event(), height.applyAsDouble(point.failed().interval())))
+                    .toList();
         }
     }
 

@@ -3,6 +3,7 @@ package dev.regente.sim.stats;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.regente.sim.stats.Chart.Point;
 import java.io.StringReader;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -17,7 +18,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.InputSource;
 
 class ChartTest {
-    private static final double[] ONE = {1};
+    private static final List<Point> ONE = List.of(new Point(1, 1, 1));
 
     /** Returns the elements with this name; fails if the text is not XML. */
     private static List<Element> elements(String svg, String name) throws Exception {
@@ -59,7 +60,7 @@ class ChartTest {
     @Test
     void seriesDifferWithoutColoursAndDoNotHideEachOther() {
         Chart chart = new Chart("", "x", "y");
-        IntStream.range(0, 12).forEach(i -> chart.joinedPoints("s" + i, ONE, ONE, new double[] {0.5}));
+        IntStream.range(0, 12).forEach(i -> chart.joinedPoints("s" + i, List.of(new Point(1, 1, 0.5))));
         String grey = chart.svg().replaceAll("#(?!fff)[0-9a-f]{6}", "grey");
         assertThat(Pattern.compile("(stroke-width=.*)/>")
                         .matcher(grey)
@@ -84,7 +85,7 @@ class ChartTest {
                             .hasSize(12);
                 });
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> chart.line("one more", ONE, ONE))
+                .isThrownBy(() -> chart.line("one more", ONE))
                 .withMessageContaining("at most 12 series");
     }
 
@@ -92,7 +93,7 @@ class ChartTest {
     void textsStayTexts() throws Exception {
         String svg = new Chart("a < b & c", "<script>", "y")
                 .classes(List.of("bully", "\"x\""))
-                .points("one", new double[] {1, 2}, new double[] {1, 2}, new double[] {0, 0})
+                .points("one", List.of(new Point(1, 1), new Point(2, 2)))
                 .computedBy("0.3.0+abc")
                 .svg();
         assertThat(texts(svg))
@@ -103,15 +104,15 @@ class ChartTest {
 
     @Test
     void logarithmicAxisNeedsNumbersAboveZero() {
-        double[] zero = {0, 1};
+        List<Point> fromZero = List.of(new Point(1, 0), new Point(2, 1));
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Chart("", "x", "y")
-                        .line("l", new double[] {1, 2}, zero)
+                        .line("l", fromZero)
                         .logarithmic(false, true)
                         .svg())
                 .withMessageContaining("a logarithmic axis has only numbers above 0, not 0");
         assertThat(new Chart("", "x", "y")
-                        .points("interval below 0", ONE, ONE, new double[] {3})
+                        .points("interval below 0", List.of(new Point(1, 1, 3)))
                         .logarithmic(true, true)
                         .svg())
                 .doesNotContain("NaN");
@@ -123,8 +124,8 @@ class ChartTest {
         String name = "{ lognormal: { median: 5ms, p99: 40ms } }";
         String svg = new Chart("n".repeat(90), "x".repeat(90), "y".repeat(90))
                 .classes(List.of(name, "1ms", "2ms"))
-                .points("a".repeat(90), ONE, ONE, ONE)
-                .points("b", ONE, ONE, ONE)
+                .points("a".repeat(90), ONE)
+                .points("b", ONE)
                 .svg();
         assertThat(elements(svg, "text").stream().filter(each -> each.hasAttribute("textLength")))
                 .hasSize(4);
