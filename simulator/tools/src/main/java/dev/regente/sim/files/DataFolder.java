@@ -12,8 +12,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -62,9 +60,7 @@ public final class DataFolder implements DataFiles {
 
     /** Says what was read from each file, so that a wrong unit or column is noticed. */
     public List<String> notes() {
-        List<String> all = new ArrayList<>(notes.values());
-        Collections.sort(all);
-        return all;
+        return notes.values().stream().sorted().toList();
     }
 
     /** Returns the text of each file that was read, by its name. */

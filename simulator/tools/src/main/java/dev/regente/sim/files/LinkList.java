@@ -2,6 +2,7 @@ package dev.regente.sim.files;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Topology;
+import dev.regente.sim.files.Cells.Row;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -26,12 +27,6 @@ final class LinkList {
 
     private final String name;
     private boolean fromZero;
-
-    private record Row(int line, String text, List<String> cells) {
-        String cell(int place) {
-            return place < cells.size() ? cells.get(place) : "";
-        }
-    }
 
     LinkList(String name) {
         this.name = name;

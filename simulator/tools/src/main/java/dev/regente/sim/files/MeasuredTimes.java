@@ -1,10 +1,10 @@
 package dev.regente.sim.files;
 
+import dev.regente.sim.files.Cells.Row;
 import dev.regente.sim.scenario.ScenarioException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.TreeSet;
@@ -65,13 +65,6 @@ final class MeasuredTimes {
         this.name = name;
         this.column = column;
         this.unit = unit;
-    }
-
-    /** A line that is neither empty nor a comment, with its cells. */
-    private record Row(int line, List<String> cells) {
-        String cell(int place) {
-            return place < cells.size() ? cells.get(place) : "";
-        }
     }
 
     List<Long> read(String text) {
@@ -136,7 +129,7 @@ final class MeasuredTimes {
         Pattern separator = Pattern.compile(separator(data));
         List<Row> rows = IntStream.range(0, lines.size())
                 .filter(i -> !lines.get(i).isEmpty() && !lines.get(i).startsWith("#"))
-                .mapToObj(i -> new Row(i + 1, Cells.of(lines.get(i), separator)))
+                .mapToObj(i -> new Row(i + 1, lines.get(i), Cells.of(lines.get(i), separator)))
                 .toList();
         if (rows.isEmpty()) {
             return List.of();
@@ -144,7 +137,7 @@ final class MeasuredTimes {
         boolean hasHeader = rows.get(0).cells().stream()
                 .noneMatch(cell -> VALUE.matcher(cell).matches());
         Pattern titles = separator.pattern().equals(SPACES) ? Pattern.compile("\\s+") : separator;
-        List<String> header = hasHeader ? Cells.of(lines.get(rows.get(0).line() - 1), titles) : List.of();
+        List<String> header = hasHeader ? Cells.of(rows.get(0).text(), titles) : List.of();
         int place = place(rows, header);
         String title = place < header.size() ? words(header.get(place)) : "";
         roundTrips = ROUND_TRIP.matcher(title).find();
@@ -327,8 +320,7 @@ final class MeasuredTimes {
 
     /** Describes what was read. */
     String summary(List<Long> nanos) {
-        List<Long> sorted = new ArrayList<>(nanos);
-        Collections.sort(sorted);
+        List<Long> sorted = nanos.stream().sorted().toList();
         return String.format(
                         Locale.ROOT,
                         "%d times from %.3f to %.3f ms, median %.3f ms%s",

@@ -10,13 +10,13 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The text of a scenario, from a file or a bundled one. Settings can override values of the text.
@@ -77,13 +77,9 @@ public record ScenarioSource(String name, String text, DataFolder files) {
         try (var in = Files.newInputStream(file)) {
             bytes = in.readNBytes((int) MAX_BYTES);
         }
+        ByteBuffer undecoded = ByteBuffer.wrap(bytes);
         try {
-            String text = StandardCharsets.UTF_8
-                    .newDecoder()
-                    .onMalformedInput(CodingErrorAction.REPORT)
-                    .onUnmappableCharacter(CodingErrorAction.REPORT)
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString();
+            String text = StandardCharsets.UTF_8.newDecoder().decode(undecoded).toString();
             if (text.startsWith("regente-run ") || text.startsWith("regente explore ")) {
                 throw new ScenarioException(
                         name + " is a recorded run and no scenario: sim replay " + name + " repeats it");
@@ -91,26 +87,13 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             Path folder = file.toAbsolutePath().getParent();
             return new ScenarioSource(name, text, new DataFolder(folder == null ? Path.of("") : folder));
         } catch (CharacterCodingException e) {
-            throw new ScenarioException(name + ", line " + line(bytes) + ": this is not UTF-8 text; save it as UTF-8");
+            // the decoder stops at the first wrong byte
+            long line = 1
+                    + IntStream.range(0, undecoded.position())
+                            .filter(i -> bytes[i] == '\n')
+                            .count();
+            throw new ScenarioException(name + ", line " + line + ": this is not UTF-8 text; save it as UTF-8");
         }
-    }
-
-    /** Returns the number of the first line that is not UTF-8. */
-    private static int line(byte[] bytes) {
-        int line = 1;
-        int from = 0;
-        for (int i = 0; i <= bytes.length; i++) {
-            if (i == bytes.length || bytes[i] == '\n') {
-                try {
-                    StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes, from, i - from));
-                } catch (CharacterCodingException e) {
-                    return line;
-                }
-                from = i + 1;
-                line++;
-            }
-        }
-        return line;
     }
 
     /** Parses the scenario. */
