@@ -21,7 +21,6 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
@@ -76,26 +75,22 @@ final class ReplayCommand extends SimSubcommand {
     int run() throws IOException {
         PrintWriter out = out();
         checkExists(file);
+        boolean isWhole = !step && until == null && branches.isEmpty();
         if (ExploreFile.isCounterexample(file)) {
-            if (step || until != null || !branches.isEmpty()) {
+            if (!isWhole) {
                 throw new IllegalArgumentException(file + " is a counterexample of sim explore, which is shown whole:"
                         + " --step, --until and --branch need a recorded run");
             }
             return replayCounterexample(out);
         }
         RunFile recorded = RunFiles.load(file);
-        if (step || until != null || !branches.isEmpty()) {
+        if (!isWhole) {
             view.refuseFiles("leave out --step, --until and --branch, or replay the file that --branch writes");
             if (!recorded.moves().isEmpty()) {
                 throw new IllegalArgumentException("this run has manual steps; --step, --until and --branch work only"
                         + " on automatic runs: branch this one in sim serve");
             }
-        }
-        if (!branches.isEmpty()) {
-            return branch(recorded, out);
-        }
-        if (step || until != null) {
-            return steps(recorded, out);
+            return branches.isEmpty() ? steps(recorded, out) : branch(recorded, out);
         }
         AtomicReference<Replay.Result> replayed = new AtomicReference<>();
         view.watch(recorded.scenario(), out, watchers -> {
@@ -124,11 +119,7 @@ final class ReplayCommand extends SimSubcommand {
             while (!reached && run.step()) {
                 reached = place.test(run);
                 if (!reached) {
-                    tail.accept(String.format(
-                            Locale.ROOT,
-                            "%6d %s",
-                            run.last().index(),
-                            Trace.line(run.last()).strip()));
+                    tail.accept(StepConsole.line(run.last()));
                 }
             }
             tail.lines().forEach(out::println);

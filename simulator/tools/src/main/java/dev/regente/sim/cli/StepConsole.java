@@ -3,6 +3,7 @@ package dev.regente.sim.cli;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.recording.FlatState;
+import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.replay.Branch;
 import dev.regente.sim.run.Stepper;
@@ -67,12 +68,14 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
 
     /** Prints the current event and its violations. */
     static void show(Stepper run, PrintWriter out) {
-        out.printf(
-                Locale.ROOT,
-                "%6d %s%n",
-                run.last().index(),
-                Trace.line(run.last()).strip());
+        out.println(line(run.last()));
         run.broken().forEach(each -> out.println("BROKEN: " + each));
+    }
+
+    /** Returns an event with its number. */
+    static String line(Occurrence event) {
+        return String.format(
+                Locale.ROOT, "%6d %s", event.index(), Trace.line(event).strip());
     }
 
     /** Prints the violations and expectations that are known only at the end of a run. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Changes one choice of a recorded run: all earlier choices are as recorded, all later ones are drawn from a seed.
@@ -86,19 +87,16 @@ public record Branch(long event, String label, long value) {
             throw new IllegalArgumentException("there is no event " + event + "; the run ends with event "
                     + run.last().index());
         }
-        List<Made> others = here;
-        return here.stream()
-                .filter(each -> label.isEmpty() || each.label().equals(label))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        others.isEmpty()
-                                ? "nothing was chosen at event " + event + "; something was at "
-                                        + String.join(
-                                                ", ",
-                                                near.stream()
-                                                        .map(each -> each.event() + " (" + each + ")")
-                                                        .toList())
-                                : "event " + event + " made no choice " + label + "; it made " + others));
+        for (Made each : here) {
+            if (label.isEmpty() || each.label().equals(label)) {
+                return each;
+            }
+        }
+        if (!here.isEmpty()) {
+            throw new IllegalArgumentException("event " + event + " made no choice " + label + "; it made " + here);
+        }
+        throw new IllegalArgumentException("nothing was chosen at event " + event + "; something was at "
+                + near.stream().map(each -> each.event() + " (" + each + ")").collect(Collectors.joining(", ")));
     }
 
     private static List<Made> choicesOfEvent(Stepper run) {
