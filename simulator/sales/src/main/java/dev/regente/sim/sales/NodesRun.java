@@ -51,11 +51,14 @@ abstract class NodesRun implements Program, SystemRun {
 
     final Scenario scenario;
     final MemberOperator operator;
+    private final Set<ReplicaRule> removed;
     boolean hasFixedMembers;
     Simulation world;
 
-    NodesRun(Scenario scenario) {
+    /** @param removed the rules that the replicas break */
+    NodesRun(Scenario scenario, Set<ReplicaRule> removed) {
         this.scenario = scenario;
+        this.removed = removed;
         this.hasFixedMembers = !scenario.changesMembers();
         this.operator = new MemberOperator(scenario, false, (leader, next) -> replica(world, leader)
                 .whyMembersStay(next)
@@ -65,11 +68,6 @@ abstract class NodesRun implements Program, SystemRun {
     abstract Application application();
 
     abstract List<Routed> routeApplication(Notice notice);
-
-    /** The rules that the replicas break. */
-    Set<ReplicaRule> removed() {
-        return Set.of();
-    }
 
     @Override
     public final List<Part<?>> parts(NodeId node) {
@@ -94,7 +92,7 @@ abstract class NodesRun implements Program, SystemRun {
                 CONFIG,
                 index,
                 installed,
-                removed(),
+                removed,
                 members.votes(node) ? ReplicaStart.VOTES : ReplicaStart.WAITS);
     }
 

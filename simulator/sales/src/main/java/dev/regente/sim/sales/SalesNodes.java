@@ -38,18 +38,10 @@ final class SalesNodes extends NodesRun {
     private final List<Long> calmRequests = new ArrayList<>();
     private long settled;
 
-    private final Set<ReplicaRule> removed;
-
     /** @param removed the rules that the replicas break */
     SalesNodes(Scenario scenario, Set<ReplicaRule> removed) {
-        super(scenario);
+        super(scenario, removed);
         this.checker = new ReplicaChecker(() -> hasFixedMembers);
-        this.removed = removed;
-    }
-
-    @Override
-    Set<ReplicaRule> removed() {
-        return removed;
     }
 
     @Override

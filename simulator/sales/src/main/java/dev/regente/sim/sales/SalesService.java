@@ -5,10 +5,12 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.sales.replica.Position;
 import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Complete sales nodes with the shop's rules, and {@link ServiceClients}, whose history is the only check.
@@ -17,8 +19,8 @@ import java.util.List;
 class SalesService extends NodesRun {
     private final ServiceClients clients;
 
-    SalesService(Scenario scenario) {
-        super(scenario);
+    SalesService(Scenario scenario, Set<ReplicaRule> removed) {
+        super(scenario, removed);
         this.clients = new ServiceClients(scenario.untilNanos(), this::readsLocally);
     }
 

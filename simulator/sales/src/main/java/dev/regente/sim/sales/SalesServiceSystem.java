@@ -3,6 +3,7 @@ package dev.regente.sim.sales;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
+import java.util.Set;
 
 /** The sales service as its clients see it, see {@link SalesService}. */
 public class SalesServiceSystem implements SystemUnderTest {
@@ -18,6 +19,6 @@ public class SalesServiceSystem implements SystemUnderTest {
 
     @Override
     public SystemRun open(Scenario scenario) {
-        return new SalesService(scenario);
+        return new SalesService(scenario, Set.of());
     }
 }

@@ -9,6 +9,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -31,7 +32,7 @@ class SalesServiceHistoryTest {
 
         @Override
         public SystemRun open(Scenario scenario) {
-            SalesService service = new SalesService(scenario);
+            SalesService service = new SalesService(scenario, Set.of());
             clients = service.clients();
             return service;
         }

@@ -5,18 +5,16 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Decision;
-import dev.regente.sales.replica.ReplicaRule;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
-import java.util.Set;
 
 /** The sales service with one mistake. */
 final class WrongService extends SalesService {
     private final ServiceMutant mutant;
 
     private WrongService(Scenario scenario, ServiceMutant mutant) {
-        super(scenario);
+        super(scenario, mutant.removed());
         this.mutant = mutant;
     }
 
@@ -27,11 +25,6 @@ final class WrongService extends SalesService {
                 return new WrongService(scenario, mutant);
             }
         };
-    }
-
-    @Override
-    Set<ReplicaRule> removed() {
-        return mutant.removed();
     }
 
     @Override
