@@ -91,7 +91,6 @@ public final class KernelLint {
             lint.readAll(kernel);
         } catch (IllegalArgumentException e) {
             // the library for byte code does not know a newer Java: the digest has the classes read so far
-            lint.waiting.clear();
         }
         ByteArrayOutputStream all = new ByteArrayOutputStream();
         lint.code.values().forEach(all::writeBytes);

@@ -47,18 +47,11 @@ final class Comparison {
 
     /** Returns an object that adds rows for this algorithm and number of nodes. */
     Subject of(String algorithm, int nodes) {
-        return new Subject(algorithm, nodes);
+        return new Subject(rows, section, algorithm, nodes);
     }
 
     /** Adds rows for one algorithm and number of nodes. */
-    final class Subject {
-        private final String algorithm;
-        private final int nodes;
-
-        private Subject(String algorithm, int nodes) {
-            this.algorithm = algorithm;
-            this.nodes = nodes;
-        }
+    record Subject(List<Row> rows, String section, String algorithm, int nodes) {
 
         /** Adds a number that theory gives exactly. */
         void exact(String what, double theory, double measured) {

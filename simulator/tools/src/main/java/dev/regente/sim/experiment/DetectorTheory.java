@@ -22,6 +22,7 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.Interval;
 import dev.regente.sim.stats.Proportion;
 import dev.regente.sim.stats.Sample;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -131,11 +132,7 @@ record DetectorTheory(Comparison table, long seed, int runs) {
             long[] intervals = random.doubles(count)
                     .mapToLong(share -> (long) (normal.inverseCumulativeProbability(share) * MILLI))
                     .toArray();
-            long lastBeat = MILLI;
-            for (long interval : intervals) {
-                lastBeat += interval;
-            }
-            long end = lastBeat;
+            long end = MILLI + Arrays.stream(intervals).sum();
             long settled = end / 2; // the window of the detector has enough intervals by then
             long[] found = new long[2];
             Checker watch = (occurrence, world) -> {

@@ -2,7 +2,6 @@ package dev.regente.sim.experiment;
 
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.stats.ResultTable;
-import dev.regente.sim.stats.Sample;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -97,12 +96,8 @@ public final class OneWayCuts implements Experiment {
             }
             all.addAll(effects);
         }
-        Sample changes = new Sample();
-        Sample settled = new Sample();
-        all.forEach(each -> {
-            changes.add(each.changes());
-            settled.add(each.settledMillis());
-        });
+        int changes = all.stream().mapToInt(Effect::changes).max().orElseThrow();
+        double settled = all.stream().mapToDouble(Effect::settledMillis).max().orElseThrow();
         return """
                 # One-way cuts
 
@@ -119,17 +114,15 @@ public final class OneWayCuts implements Experiment {
                         cuts().size(),
                         table.markdown(),
                         all.size(),
-                        changes.max() == 1 ? "once" : Math.round(changes.max()) + " times",
-                        settled.max());
+                        changes == 1 ? "once" : changes + " times",
+                        settled);
     }
 
     private static String cell(List<Effect> effects) {
         TreeSet<String> leaders = new TreeSet<>();
-        Sample leaderless = new Sample();
-        effects.forEach(each -> {
-            leaders.add("" + each.leader());
-            leaderless.add(each.leaderlessMillis());
-        });
-        return String.join(" or ", leaders) + ", " + Math.round(leaderless.max()) + " ms";
+        effects.forEach(each -> leaders.add("" + each.leader()));
+        double leaderless =
+                effects.stream().mapToDouble(Effect::leaderlessMillis).max().orElseThrow();
+        return String.join(" or ", leaders) + ", " + Math.round(leaderless) + " ms";
     }
 }

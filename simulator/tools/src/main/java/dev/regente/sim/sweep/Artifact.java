@@ -63,11 +63,7 @@ public final class Artifact {
         Files.writeString(begun.resolve(README), readme(merge));
         StringBuilder checksums = new StringBuilder();
         for (String file : FILES) {
-            checksums
-                    .append(checksum(begun.resolve(file)))
-                    .append("  ")
-                    .append(file)
-                    .append('\n');
+            checksums.append(checksum(begun.resolve(file)) + "  " + file + "\n");
         }
         Files.writeString(begun.resolve(CHECKSUMS), checksums);
         Files.move(begun, target);

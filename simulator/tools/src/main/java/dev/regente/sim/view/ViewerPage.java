@@ -5,7 +5,6 @@ import java.io.BufferedWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -48,13 +47,9 @@ public final class ViewerPage implements AutoCloseable {
     private final Writer lines;
 
     /** Creates a page with an empty trace. */
-    public ViewerPage() {
-        try {
-            lines = new BufferedWriter(
-                    new OutputStreamWriter(new GZIPOutputStream(packed, 1 << 14), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+    public ViewerPage() throws IOException {
+        lines = new BufferedWriter(
+                new OutputStreamWriter(new GZIPOutputStream(packed, 1 << 14), StandardCharsets.UTF_8));
     }
 
     /** Returns the writer for the lines of the trace. */

@@ -10,34 +10,26 @@ import java.util.Map;
  * Creates the initial state of an exploration. The start of the processes is not explored: its writes are durable and,
  * if the cluster demands it, its messages are delivered.
  */
-final class InitialStates {
+record InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
     private static final int MAX_MESSAGES = 10_000;
     /** The first time that clocks show. Not zero, to expose kernels in which a time of zero means "never". */
     private static final long FIRST_NANOS = 1_000_000_000_000L;
 
-    private final KernelModel model;
-    private final ExploredCluster cluster;
-    private final Network network;
-    private final int size;
-
-    InitialStates(KernelModel model, ExploredCluster cluster, Network network) {
-        this.model = model;
-        this.cluster = cluster;
-        this.network = network;
-        this.size = cluster.nodes().size();
+    private int size() {
+        return cluster.nodes().size();
     }
 
     /** Returns the state in which all processes run and are connected. */
     SystemState started() {
-        CachedNode[] nodes = new CachedNode[size];
-        for (int node = 0; node < size; node++) {
+        CachedNode[] nodes = new CachedNode[size()];
+        for (int node = 0; node < size(); node++) {
             nodes[node] = model.cached(node, NodeState.down(0, 0, 0, FIRST_NANOS, Map.of()));
         }
         SystemState state = state(
                 nodes,
                 MessagesUnderWay.none(network),
                 CheckerState.of(cluster.checks().begin()));
-        for (int node = 0; node < size; node++) {
+        for (int node = 0; node < size(); node++) {
             if (!cluster.down().contains(cluster.nodes().get(node))) {
                 state = takeDurably(state, model.startAction(state, node));
             }
@@ -55,8 +47,8 @@ final class InitialStates {
 
     private SystemState connectAll(SystemState state) {
         SystemState now = state;
-        for (int node = 0; node < size; node++) {
-            for (int peer = 0; peer < size; peer++) {
+        for (int node = 0; node < size(); node++) {
+            for (int peer = 0; peer < size(); peer++) {
                 NodeState here = now.node(node).state;
                 boolean knows = ((here.links() >> peer) & 1) != 0;
                 if (node != peer && here.up() && now.node(peer).state.up() && !knows) {
@@ -103,8 +95,8 @@ final class InitialStates {
     }
 
     SystemState at(ClusterSnapshot snapshot) {
-        CachedNode[] nodes = new CachedNode[size];
-        for (int node = 0; node < size; node++) {
+        CachedNode[] nodes = new CachedNode[size()];
+        for (int node = 0; node < size(); node++) {
             nodes[node] = model.cached(node, snapshot.nodes().get(node));
         }
         List<Message> sent = snapshot.messages().stream()

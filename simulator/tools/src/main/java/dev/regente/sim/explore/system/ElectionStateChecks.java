@@ -28,8 +28,10 @@ import java.util.function.Consumer;
  *
  * <p>{@code one-leader-at-a-time} is checked by {@code isLeader()} at level leased, by the notices at level classic,
  * and not at level tokens, which does not promise it.
+ *
+ * @param expected the properties to report first, if one step violates several
  */
-public final class ElectionStateChecks implements StateChecks {
+public record ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) implements StateChecks {
     /** The promise about two leaders at one instant. */
     public enum AtOnce {
         /** None: tokens distinguish the leaders. */
@@ -49,15 +51,6 @@ public final class ElectionStateChecks implements StateChecks {
     /** The properties that are checked at every level. */
     static final Set<String> ALWAYS =
             Set.of("one-leader-per-term", "tokens-only-grow", "paired-notices", "acks-only-grow");
-
-    private final AtOnce atOnce;
-    private final List<Proposition> expected;
-
-    /** Creates checks that report an expected property first, if one step violates several. */
-    public ElectionStateChecks(AtOnce atOnce, List<Proposition> expected) {
-        this.atOnce = atOnce;
-        this.expected = expected;
-    }
 
     /** Whether these checks find every violation of a proposition. */
     boolean covers(Proposition what) {

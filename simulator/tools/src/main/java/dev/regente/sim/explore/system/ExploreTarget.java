@@ -31,10 +31,6 @@ import java.util.function.Predicate;
  */
 public record ExploreTarget(
         String name, List<String> scenario, boolean ownKernel, Bounds bounds, Model<?> model, Coverage coverage) {
-    /** Copies the list. */
-    public ExploreTarget {
-        scenario = List.copyOf(scenario);
-    }
 
     /** Finds an explorable system, {@code RUN-FILE@TIME}, a scenario file or a bundled scenario. */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
