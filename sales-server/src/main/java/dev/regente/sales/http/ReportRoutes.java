@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** {@code GET /api/reports/...}: totals for managers. */
 record ReportRoutes(Api api) {
@@ -22,25 +23,29 @@ record ReportRoutes(Api api) {
     private static final Map<String, SalesView.Of> FILTERS =
             Map.of("seller", SalesView.Of.SELLER, "store", SalesView.Of.STORE, "chain", SalesView.Of.CHAIN);
 
-    /** The seller, store or chain to which a report is limited, or the whole network. */
-    private record Subject(SalesView.Of of, String id) {
-        static Subject of(Query query) {
-            List<String> filters = FILTERS.keySet().stream()
+    /** The seller, store or chain to which a report is limited, or the whole network; and the period. */
+    private record Subject(SalesView.Of of, String id, Period period) {
+        /** @param filters the parameters by which this report can be limited, besides the period */
+        static Subject of(Exchange exchange, String... filters) {
+            Query query = Query.of(
+                    exchange,
+                    Stream.concat(Stream.of(filters), Stream.of("from", "to")).toArray(String[]::new));
+            List<String> given = Stream.of(filters)
                     .filter(name -> query.optional(name).isPresent())
                     .toList();
-            if (filters.size() > 1) {
+            if (given.size() > 1) {
                 throw Problem.of(
                         400, "two-filters", "give one of seller, store and chain, or none for the whole network");
             }
-            return filters.isEmpty()
-                    ? new Subject(SalesView.Of.NETWORK, "")
-                    : new Subject(FILTERS.get(filters.get(0)), query.text(filters.get(0)));
+            return given.isEmpty()
+                    ? new Subject(SalesView.Of.NETWORK, "", query.period())
+                    : new Subject(FILTERS.get(given.get(0)), query.text(given.get(0)), query.period());
         }
 
-        /** The key of its totals; throws 404 if there is no such subject. */
-        String keyIn(SalesView view) {
+        /** This subject with the id under which its totals are stored; throws 404 if there is no such subject. */
+        Subject foundIn(SalesView view) {
             nameOf(view, of, id);
-            return totalsKey(of, id);
+            return new Subject(of, totalsKey(of, id), period);
         }
     }
 
@@ -50,14 +55,14 @@ record ReportRoutes(Api api) {
         calls.put("seller", totalOf("cpf", SalesView.Of.SELLER));
         calls.put("store", totalOf("store", SalesView.Of.STORE));
         calls.put("chain", totalOf("chain", SalesView.Of.CHAIN));
-        calls.put("network", this::network);
-        calls.put("best-seller", this::bestSellers);
-        calls.put("best-store", exchange -> ranking(exchange, SalesView::stores));
-        calls.put("best-chain", exchange -> ranking(exchange, SalesView::chains));
+        calls.put("network", withTotal((view, all) -> Json.object()));
+        calls.put("best-seller", withTotal(ReportRoutes::bestSellers, "store", "chain"));
+        calls.put("best-store", withTotal((view, all) -> withWinners(view.stores(all.period()))));
+        calls.put("best-chain", withTotal((view, all) -> withWinners(view.chains(all.period()))));
         calls.put("by-day", exchange -> totalsOverTime(exchange, "days", "date", false));
         calls.put("by-month", exchange -> totalsOverTime(exchange, "months", "month", true));
-        calls.put("payments", exchange -> breakdown(exchange, "payments", SalesView.By.PAYMENT));
-        calls.put("customers", exchange -> breakdown(exchange, "customers", SalesView.By.CUSTOMER));
+        calls.put("payments", breakdown("payments", SalesView.By.PAYMENT));
+        calls.put("customers", breakdown("customers", SalesView.By.CUSTOMER));
         return calls;
     }
 
@@ -74,33 +79,34 @@ record ReportRoutes(Api api) {
         };
     }
 
-    private CompletionStage<Reply> network(Exchange exchange) {
-        Period period = Query.of(exchange, "from", "to").period();
-        return report(exchange, view -> Json.total(Json.object(), period, view.ofNetwork(period)));
+    /** A report with the total of its subject, after the details. */
+    private Routing.Call withTotal(BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
+        return exchange -> {
+            Subject asked = Subject.of(exchange, filters);
+            return report(exchange, view -> {
+                Subject found = asked.foundIn(view);
+                SalesView.Total total = view.total(found.of(), found.id(), found.period());
+                return Json.total(details.apply(view, found), found.period(), total);
+            });
+        };
     }
 
     /** The totals by payment method or by customer, of the sales that have one; the highest hundred. */
-    private CompletionStage<Reply> breakdown(Exchange exchange, String list, SalesView.By by) {
-        Query query = Query.of(exchange, "seller", "store", "chain", "from", "to");
-        Subject subject = Subject.of(query);
-        Period period = query.period();
-        return report(exchange, view -> {
-            String key = subject.keyIn(view);
-            ObjectNode answer = Json.list(
-                    list,
-                    view.totalsBy(by, subject.of(), key, period, MAX_LINES),
-                    each -> Json.total(Json.object().put("name", each.name()), each.total()));
-            return Json.total(answer, period, view.total(subject.of(), key, period));
-        });
+    private Routing.Call breakdown(String list, SalesView.By by) {
+        BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.list(
+                list,
+                view.totalsBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
+                each -> Json.total(Json.object().put("name", each.name()), each.total()));
+        return withTotal(lines, "seller", "store", "chain");
     }
 
     /** The totals by day or month, of one seller, store or chain or of the whole network. */
     private CompletionStage<Reply> totalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
-        Query query = Query.of(exchange, "seller", "store", "chain", "from", "to");
-        Subject subject = Subject.of(query);
-        Period period = byMonth ? wholeMonths(query.period()) : query.period();
+        Subject subject = Subject.of(exchange, "seller", "store", "chain");
+        Period period = byMonth ? wholeMonths(subject.period()) : subject.period();
         return report(exchange, view -> {
-            List<SalesView.Spanned> found = view.spans(subject.of(), subject.keyIn(view), period, byMonth);
+            List<SalesView.Spanned> found =
+                    view.spans(subject.of(), subject.foundIn(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
                         400, "period-too-long", "more than " + MAX_SPANS + " lines: give a shorter period, or months");
@@ -152,35 +158,15 @@ record ReportRoutes(Api api) {
         };
     }
 
-    private CompletionStage<Reply> bestSellers(Exchange exchange) {
-        Query query = Query.of(exchange, "store", "chain", "from", "to");
-        Subject subject = Subject.of(query);
-        Period period = query.period();
-        return report(exchange, view -> {
-            String key = subject.keyIn(view);
-            return Json.total(
-                    withWinners(view.sellers(subject.of(), key, period)),
-                    period,
-                    view.total(subject.of(), key, period));
-        });
-    }
-
-    private CompletionStage<Reply> ranking(
-            Exchange exchange, BiFunction<SalesView, Period, List<SalesView.Ranked>> of) {
-        Period period = Query.of(exchange, "from", "to").period();
-        return report(
-                exchange, view -> Json.total(withWinners(of.apply(view, period)), period, view.ofNetwork(period)));
+    private static ObjectNode bestSellers(SalesView view, Subject subject) {
+        return withWinners(view.sellers(subject.of(), subject.id(), subject.period()));
     }
 
     /** A ranking, with its winners: the first and all with the same total. */
     private static ObjectNode withWinners(List<SalesView.Ranked> ranking) {
-        ObjectNode answer = Json.object();
-        ArrayNode winners = answer.putArray("winners");
-        ranking.stream()
+        List<SalesView.Ranked> winners = ranking.stream()
                 .filter(r -> r.total().cents() == ranking.get(0).total().cents())
-                .forEach(r -> winners.add(Json.ranked(r)));
-        ArrayNode all = answer.putArray("ranking");
-        ranking.forEach(r -> all.add(Json.ranked(r)));
-        return answer;
+                .toList();
+        return Json.list("winners", winners, Json::ranked).setAll(Json.list("ranking", ranking, Json::ranked));
     }
 }
