@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.sqlite.SQLiteConfig;
 
 /**
@@ -81,41 +82,25 @@ public final class StateCopy {
 
     /** Returns the log position of a copy. */
     public static Position position(Path copy) {
-        try (Statements reading = open(copy)) {
-            return StateFile.position(reading);
-        } catch (SQLException e) {
-            throw new DatabaseException("cannot read " + copy, e);
-        }
+        return use(copy, "read", StateFile::position);
     }
 
     /** Returns the note on the members of the cluster in a backup; empty if it has none. */
     public static String members(Path copy) {
-        try (Statements reading = open(copy)) {
-            return reading.meta("members").orElse("");
-        } catch (SQLException e) {
-            throw new DatabaseException("cannot read " + copy, e);
-        }
+        return use(copy, "read", reading -> reading.meta("members").orElse(""));
     }
 
     /** Replaces the note on the members of the cluster in a backup; an empty one deletes it. */
     public static void noteMembers(Path copy, String note) {
-        try (Statements writing = open(copy)) {
+        use(copy, "note the members in", writing -> {
             writing.run("DELETE FROM meta WHERE name = 'members'");
-            if (!note.isEmpty()) {
-                writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
-            }
-        } catch (SQLException e) {
-            throw new DatabaseException("cannot note the members in " + copy, e);
-        }
+            return note.isEmpty() ? 0 : writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
+        });
     }
 
     /** Ends all sessions in a backup: some may have been ended after it was written. */
     public static void endSessions(Path copy) {
-        try (Statements writing = open(copy)) {
-            writing.run("DELETE FROM sessions");
-        } catch (SQLException e) {
-            throw new DatabaseException("cannot end the sessions in " + copy, e);
-        }
+        use(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
     }
 
     /** Assigns a copy to another node, for {@link SalesDatabase#install} there. The copy is durable on return. */
@@ -133,6 +118,15 @@ public final class StateCopy {
             return end;
         } catch (SQLException e) {
             throw new DatabaseException("cannot take over " + copy, e);
+        }
+    }
+
+    /** @param action what cannot be done with the copy if it does not open */
+    private static <T> T use(Path copy, String action, Function<Statements, T> work) {
+        try (Statements statements = open(copy)) {
+            return work.apply(statements);
+        } catch (SQLException e) {
+            throw new DatabaseException("cannot " + action + " " + copy, e);
         }
     }
 

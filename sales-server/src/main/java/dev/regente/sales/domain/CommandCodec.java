@@ -5,6 +5,7 @@ import dev.regente.election.kernel.ValueCodec;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Encodes commands for the log, as a {@link Value} record with a layout version. */
 public final class CommandCodec {
@@ -136,15 +137,15 @@ public final class CommandCodec {
 
     private static Command command(Value.Rec rec) {
         return switch (rec.name()) {
-            case "register-user" -> new Command.RegisterUser(user(rec.get("user")), cpf(rec.text("by")), rec.num("at"));
-            case "first-manager" -> new Command.FirstManager(user(rec.get("user")), rec.num("at"));
+            case "register-user" -> new Command.RegisterUser(user(rec.rec("user")), cpf(rec.text("by")), rec.num("at"));
+            case "first-manager" -> new Command.FirstManager(user(rec.rec("user")), rec.num("at"));
             case "open-session" ->
                 new Command.OpenSession(
                         new Session((Value.Bytes) rec.get("token"), new Cpf(rec.text("cpf")), rec.num("expires")),
                         rec.num("at"));
             case "close-session" -> new Command.CloseSession((Value.Bytes) rec.get("token"));
             case "record-sale" ->
-                new Command.RecordSale(sale(rec.get("sale")), LocalDate.parse(rec.text("today")), rec.num("at"));
+                new Command.RecordSale(sale(rec.rec("sale")), LocalDate.parse(rec.text("today")), rec.num("at"));
             case BatchCodec.NAME -> BatchCodec.command(rec);
             case "note-failed-login" -> new Command.NoteFailedLogin(new Cpf(rec.text("cpf")), rec.num("at"));
             case "change-password" ->
@@ -159,8 +160,8 @@ public final class CommandCodec {
             case "void-sale" -> new Command.VoidSale(rec.text("sale"), voiding(rec));
             case "void-import" -> new Command.VoidImport(rec.text("import"), voiding(rec));
             case "restore-import" -> new Command.RestoreImport(rec.text("import"), voiding(rec));
-            case "add-chain" -> new Command.AddChain(chain(rec.get("chain")), new Cpf(rec.text("by")), rec.num("at"));
-            case "add-store" -> new Command.AddStore(store(rec.get("store")), new Cpf(rec.text("by")), rec.num("at"));
+            case "add-chain" -> new Command.AddChain(chain(rec.rec("chain")), new Cpf(rec.text("by")), rec.num("at"));
+            case "add-store" -> new Command.AddStore(store(rec.rec("store")), new Cpf(rec.text("by")), rec.num("at"));
             case "seed" ->
                 new Command.Seed(
                         list(rec.seq("users"), CommandCodec::user),
@@ -171,8 +172,8 @@ public final class CommandCodec {
         };
     }
 
-    private static <T> List<T> list(List<Value> values, java.util.function.Function<Value, T> each) {
-        return values.stream().map(each).toList();
+    private static <T> List<T> list(List<Value> values, Function<Value.Rec, T> each) {
+        return values.stream().map(Value.Rec.class::cast).map(each).toList();
     }
 
     private static Value.Rec user(User user) {
@@ -184,8 +185,7 @@ public final class CommandCodec {
                 .with("hash", user.passwordHash());
     }
 
-    private static User user(Value value) {
-        Value.Rec rec = (Value.Rec) value;
+    private static User user(Value.Rec rec) {
         return new User(
                 new Cpf(rec.text("cpf")),
                 rec.text("name"),
@@ -198,8 +198,7 @@ public final class CommandCodec {
         return Value.rec("chain").with("id", chain.id()).with("name", chain.name());
     }
 
-    private static Chain chain(Value value) {
-        Value.Rec rec = (Value.Rec) value;
+    private static Chain chain(Value.Rec rec) {
         return new Chain(rec.text("id"), rec.text("name"));
     }
 
@@ -211,8 +210,7 @@ public final class CommandCodec {
                 .with("chain", store.chain());
     }
 
-    private static Store store(Value value) {
-        Value.Rec rec = (Value.Rec) value;
+    private static Store store(Value.Rec rec) {
         return new Store(rec.text("id"), rec.text("name"), rec.text("cnpj"), rec.text("chain"));
     }
 
@@ -249,8 +247,7 @@ public final class CommandCodec {
                 ((Value.Text) fields.get(3)).value());
     }
 
-    private static Sale sale(Value value) {
-        Value.Rec rec = (Value.Rec) value;
+    private static Sale sale(Value.Rec rec) {
         return new Sale(
                 rec.text("id"),
                 new Cpf(rec.text("seller")),
