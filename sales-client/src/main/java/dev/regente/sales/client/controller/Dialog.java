@@ -126,7 +126,7 @@ final class Dialog {
 
     private String readYesNoOr(String other, String promptKey, Object... arguments) throws EndOfInput {
         while (true) {
-            String typed = input(terminal.ask(texts.text(promptKey, arguments))).strip();
+            String typed = readLine(texts.text(promptKey, arguments));
             if (isYes(typed)
                     || typed.equalsIgnoreCase(texts.text("answer.no"))
                     || (!typed.isEmpty() && typed.matches(other))) {
@@ -144,9 +144,7 @@ final class Dialog {
         }
         showMessage("menu.leave");
         while (true) {
-            String typed = typedAhead != null
-                    ? typedAhead
-                    : input(terminal.ask(texts.text("prompt.choice"))).strip();
+            String typed = typedAhead != null ? typedAhead : readLine(texts.text("prompt.choice"));
             typedAhead = null;
             if (typed.matches("\\d{1,6}") && Integer.parseInt(typed) <= places.size()) {
                 int number = Integer.parseInt(typed);
@@ -166,17 +164,14 @@ final class Dialog {
     }
 
     private static String requireText(Optional<String> typed) throws EndOfInput {
-        String line = input(typed);
+        String line = typed.orElseThrow(EndOfInput::new);
         if (line.isBlank()) {
             throw new BackToMenu();
         }
         return line;
     }
 
-    private static String input(Optional<String> typed) throws EndOfInput {
-        if (typed.isEmpty()) {
-            throw new EndOfInput();
-        }
-        return typed.get();
+    private String readLine(String prompt) throws EndOfInput {
+        return terminal.ask(prompt).orElseThrow(EndOfInput::new).strip();
     }
 }

@@ -138,7 +138,7 @@ public final class Importer implements SalesFile.Visitor<SalesException> {
         }
         if (unknownField) {
             String why = "a server does not know returns yet: run the newest version on every node";
-            throw new SalesException(e.kind(), e.outcome(), e.status(), "old-node", List.of(why), List.of());
+            throw e.as(e.kind(), "old-node", List.of(why));
         }
         if (e.reason().equals("too-large") && rows.size() > 1) { // the server's limit is in bytes
             send(rows.subList(0, rows.size() / 2));

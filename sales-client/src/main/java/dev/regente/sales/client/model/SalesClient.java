@@ -134,11 +134,16 @@ public final class SalesClient {
 
     /** Records a sale. If the outcome is unknown, calling again with the same sale settles it. */
     public Receipt sell(Sale sale) throws SalesException {
+        SaleDetails details = sale.details();
         ObjectNode body = object().put("id", sale.id().toString())
                 .put("store", sale.store())
-                .put("amount", sale.amount());
-        putIfPresent(body, "date", sale.date());
-        putDetails(body, sale.details());
+                .put("amount", sale.amount())
+                .put("date", sale.date())
+                .put("returned", details.returned() ? true : null)
+                .put("original", details.original())
+                .put("payment", details.payment())
+                .put("customer", details.customer())
+                .removeNulls();
         ClusterHttp.Reply reply = http.send(Request.sale("/api/sales", body, token()));
         return new Receipt(reply.status() == 200, reply.body());
     }
@@ -161,21 +166,6 @@ public final class SalesClient {
         return new Receipt(reply.status() == 200 && !reply.lostBefore(), reply.body());
     }
 
-    private static void putDetails(ObjectNode object, SaleDetails details) {
-        if (details.returned()) {
-            object.put("returned", true);
-        }
-        putIfPresent(object, "original", details.original());
-        putIfPresent(object, "payment", details.payment());
-        putIfPresent(object, "customer", details.customer());
-    }
-
-    private static void putIfPresent(ObjectNode object, String field, String value) {
-        if (value != null) {
-            object.put(field, value);
-        }
-    }
-
     /** Returns a page of sales, the latest first; its {@code next} is the beginning of the next page, or null. */
     public JsonNode sales(SalesQuery query) throws SalesException {
         return get(query.path());
@@ -194,13 +184,7 @@ public final class SalesClient {
         } catch (SalesException e) {
             // the server's message is for a login, where the CPF may be wrong too
             throw e.reason().equals(SalesException.WRONG_LOGIN)
-                    ? new SalesException(
-                            SalesException.Kind.WRONG_PASSWORD,
-                            e.outcome(),
-                            e.status(),
-                            e.reason(),
-                            List.of(),
-                            List.of())
+                    ? e.as(SalesException.Kind.WRONG_PASSWORD, e.reason(), List.of())
                     : e;
         }
     }

@@ -106,7 +106,11 @@ public final class SalesException extends Exception {
 
     /** Returns a failure of another kind, with the outcome and status of this one. */
     public SalesException as(Kind other, String... otherArguments) {
-        return new SalesException(other, outcome, status, otherArguments);
+        return as(other, "", List.of(otherArguments));
+    }
+
+    SalesException as(Kind other, String otherReason, List<String> otherArguments) {
+        return new SalesException(other, outcome, status, otherReason, otherArguments, List.of());
     }
 
     public Kind kind() {

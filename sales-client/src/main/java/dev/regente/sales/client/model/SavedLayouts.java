@@ -17,15 +17,10 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /** The answers that a user saved, in one JSON file for each line of headings. A file is replaced as a whole, or not at all. */
-public final class SavedLayouts {
+public record SavedLayouts(Path directory) {
     private static final int MAX_BYTES = 1 << 20;
 
-    private final ObjectMapper json = new ObjectMapper();
-    private final Path directory;
-
-    public SavedLayouts(Path directory) {
-        this.directory = directory;
-    }
+    private static final ObjectMapper JSON = new ObjectMapper();
 
     /** Whether no layout was ever saved. */
     public boolean isEmpty() {
@@ -48,7 +43,7 @@ public final class SavedLayouts {
             return Optional.empty();
         }
         try (InputStream in = Files.newInputStream(file)) {
-            JsonNode answers = json.readTree(in.readNBytes(MAX_BYTES)).required("answers");
+            JsonNode answers = JSON.readTree(in.readNBytes(MAX_BYTES)).required("answers");
             List<String> texts = new ArrayList<>();
             answers.forEach(answer -> texts.add(answer.asText()));
             return Optional.of(Answers.NONE.and(texts));
@@ -59,13 +54,13 @@ public final class SavedLayouts {
 
     /** Saves answers in place of the earlier ones for these headings. */
     public void save(List<String> headings, Answers answers) throws SalesException {
-        ObjectNode layout = json.createObjectNode();
+        ObjectNode layout = JSON.createObjectNode();
         headings.forEach(layout.putArray("headings")::add);
         answers.texts().forEach(layout.putArray("answers")::add);
         try {
             Path fresh = Files.createTempFile(Files.createDirectories(directory), ".layout", ".tmp");
             try {
-                Files.write(fresh, json.writerWithDefaultPrettyPrinter().writeValueAsBytes(layout));
+                Files.write(fresh, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(layout));
                 Files.move(fresh, file(headings), StandardCopyOption.ATOMIC_MOVE);
             } finally {
                 Files.deleteIfExists(fresh);

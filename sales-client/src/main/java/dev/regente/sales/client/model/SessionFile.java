@@ -78,25 +78,19 @@ public final class SessionFile {
             for (JsonNode node : saved.path("servers")) {
                 nodes.add(NodeAddress.parse(node.asText()));
             }
-            Session session = new Session(
-                    text(saved, "token"),
-                    saved.path("name").asText(""),
-                    saved.path("role").asText(""));
+            String token = saved.path("token").asText("");
+            if (token.isEmpty()) {
+                throw new IOException("no token");
+            }
             if (nodes.isEmpty()) {
                 throw new IOException("no servers");
             }
+            Session session = new Session(
+                    token, saved.path("name").asText(""), saved.path("role").asText(""));
             return Optional.of(new Saved(session, nodes));
         } catch (IOException | IllegalArgumentException e) {
             throw unusable(e);
         }
-    }
-
-    private static String text(JsonNode saved, String field) throws IOException {
-        String text = saved.path(field).asText("");
-        if (text.isEmpty()) {
-            throw new IOException("no " + field);
-        }
-        return text;
     }
 
     /** Saves a session in place of the previous one. */

@@ -26,20 +26,16 @@ public final class ProgressBar {
     /** Adds completed steps. */
     public void advance(int more) {
         done += more;
-        if (total == 0) {
-            if (shown && done / COUNT_STEP != drawn) {
-                drawn = done / COUNT_STEP;
-                out.print("\r" + done);
-                out.flush();
-            }
-            return;
-        }
-        int filled = (int) ((long) done * WIDTH / total);
-        if (shown && filled != drawn) {
-            drawn = filled;
-            out.print("\r[" + "#".repeat(filled) + " ".repeat(WIDTH - filled) + "] " + done + "/" + total);
+        int step = total == 0 ? done / COUNT_STEP : (int) ((long) done * WIDTH / total);
+        if (shown && step != drawn) {
+            drawn = step;
+            out.print("\r" + (total == 0 ? String.valueOf(done) : bar(step)));
             out.flush();
         }
+    }
+
+    private String bar(int filled) {
+        return "[" + "#".repeat(filled) + " ".repeat(WIDTH - filled) + "] " + done + "/" + total;
     }
 
     /** Ends the line. */
