@@ -86,7 +86,7 @@ final class AmountSurvey {
     AmountSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
-        chosen = new Sums(columns.indexes(Field.AMOUNT).get(0));
+        chosen = new Sums(columns.first(Field.AMOUNT));
         for (int index : unknown) {
             if (!columns.isQuantity(index)
                     && (columns.hasNetAmounts()

@@ -34,8 +34,6 @@ final class EntryKinds {
     static final String UNCLEAR = "unclear-kind";
     static final String PARTLY = "partly-refunded";
 
-    private static final String RETURN_OR_SALE = "{}: is this a sale, a return, or neither?";
-
     private static final Set<String> YES =
             Set.of("yes y sim s true 1 x verdadeiro voided estornada estornado cancelada cancelado".split(" "));
 
@@ -186,13 +184,13 @@ final class EntryKinds {
         String text = columns.text(Field.STATUS, cells);
         Status status = statuses.apply(text);
         if (kind(cells) == Kind.CANCELLED || (status.takenBack() && !status.partly())) {
-            throw new InvalidLine(VOIDED, "this sale was voided", "");
+            throw voided();
         }
         if (status.takenBack() && columns.text(Field.REFUNDED, cells).isEmpty()) {
             throw partlyRefunded(text);
         }
         if (columns.has(Field.PAID) && words(Field.PAID, cells).anyMatch(this::saysUnpaid)) {
-            throw new InvalidLine(VOIDED, "this sale was not paid", "");
+            throw new InvalidLine(VOIDED, "this sale was not paid");
         }
     }
 
@@ -203,7 +201,7 @@ final class EntryKinds {
         }
         for (String word : words(Field.VOIDED, cells).toList()) {
             if (saysYes(word)) {
-                throw new InvalidLine(VOIDED, "this sale was voided", "");
+                throw voided();
             }
             if (!saysNothing(word)) {
                 throw new InvalidLine("bad-voided-word", "{} says neither yes nor no: was this sale voided?", written);
@@ -233,6 +231,10 @@ final class EntryKinds {
         return (NO.contains(word) && !word.equals("-")) || statuses.apply(word).takenBack();
     }
 
+    static InvalidLine voided() {
+        return new InvalidLine(VOIDED, "this sale was voided");
+    }
+
     static InvalidLine partlyRefunded(String value) {
         return new InvalidLine(PARTLY, "part of this sale was paid back: write what is left", value);
     }
@@ -257,7 +259,7 @@ final class EntryKinds {
                 .map(BigDecimal::abs)
                 .orElseThrow(() -> partlyRefunded(written));
         if (refunded.compareTo(amount) == 0) {
-            throw new InvalidLine(VOIDED, "this sale was voided", "");
+            throw voided();
         }
         if (refunded.compareTo(amount) > 0 || columns.hasNetAmounts()) {
             throw partlyRefunded(written);
@@ -270,7 +272,7 @@ final class EntryKinds {
         Kind kind = kind(cells);
         boolean payments = cards || format.paymentKinds();
         if (kind == Kind.DOUBTFUL || (kind == Kind.DEBIT && !payments)) {
-            throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, columns.text(Field.KIND, cells));
+            throw doubtful(columns.text(Field.KIND, cells));
         }
         if (kind == Kind.OTHER_ENTRY) {
             throw new InvalidLine("no-sale", "{} is neither a sale nor a return", columns.text(Field.KIND, cells));
@@ -282,7 +284,7 @@ final class EntryKinds {
         boolean debit = DEBIT.matcher(side).matches();
         boolean contradicts = kind == (debit ? Kind.SALE : Kind.RETURN);
         if (contradicts || !(debit || CREDIT.matcher(side).matches())) {
-            throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, columns.text(Field.SIDE, cells));
+            throw doubtful(columns.text(Field.SIDE, cells));
         }
         return debit ? -1 : 1;
     }
@@ -293,7 +295,7 @@ final class EntryKinds {
         for (Map.Entry<Integer, String> out : format.moneyOut().entrySet()) {
             String text = Columns.cell(cells, out.getKey());
             if (MoneyOut.normalize(text).equals(out.getValue())) {
-                throw new InvalidLine(UNCLEAR, RETURN_OR_SALE, text);
+                throw doubtful(text);
             }
         }
         for (Field field : List.of(Field.PRODUCT, Field.NOTE)) {
@@ -313,11 +315,10 @@ final class EntryKinds {
             if (columns.isQuantity(index) && text.startsWith("-") && TextNormalizer.hasDigit(text, '1')) {
                 throw doubtful(text);
             }
-            if (!text.isEmpty() && Character.isLetter(text.charAt(0)) && balances.apply(text)) {
+            if (TextNormalizer.beginsWithLetter(text) && balances.apply(text)) {
                 throw new InvalidLine("no-sale", "{} is neither a sale nor a return", text);
             }
-            if (!text.isEmpty()
-                    && Character.isLetter(text.charAt(0))
+            if (TextNormalizer.beginsWithLetter(text)
                     && ((!isSale && returnTexts.apply(text))
                             || (!isRefunded
                                     && text.indexOf(' ') < 0
@@ -328,6 +329,6 @@ final class EntryKinds {
     }
 
     private static InvalidLine doubtful(String text) {
-        return new InvalidLine(UNCLEAR, RETURN_OR_SALE, text);
+        return new InvalidLine(UNCLEAR, "{}: is this a sale, a return, or neither?", text);
     }
 }

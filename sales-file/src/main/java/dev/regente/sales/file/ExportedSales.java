@@ -23,7 +23,6 @@ import java.util.regex.Pattern;
 public final class ExportedSales implements Closeable {
     private static final List<String> REQUIRED = List.of("id", "date", "store", "seller", "amount", "voided");
     private static final Pattern FIELD = Pattern.compile("\\G(?:\"((?:[^\"]++|\"\")*+)\"|([^\",]*+))(,|\\z)");
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
     /** Several times the longest line of an export. */
     private static final int MAX_LINE = 8192;
@@ -107,7 +106,7 @@ public final class ExportedSales implements Closeable {
         }
         require(cells.keySet().containsAll(REQUIRED));
         String amount = cells.get("amount");
-        require(ID.matcher(cells.get("id")).matches()
+        require(FileIdentity.OWN_ID.matcher(cells.get("id")).matches()
                 && amount.matches("-?[0-9]+\\.[0-9]{2}")
                 && cells.get("voided").matches("yes|no")
                 && isDate(cells.get("date")));

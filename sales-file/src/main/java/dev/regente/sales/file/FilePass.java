@@ -75,7 +75,7 @@ final class FilePass<E extends Exception> {
         this.visitor = visitor;
         columns = file.columns();
         identities = idColumns.stream().map(FileIdentity::new).toList();
-        detector = new FormatDetector(columns, file.hasSemicolons(), file.isWorkbook());
+        detector = new FormatDetector(file);
         parser = new SaleParser(file, catalog, hints);
         survey = idColumns.isEmpty() ? null : new Survey(columns, hints, parser.meanings(), format.decimals());
         orders = new OrderLines(columns, hints.answers(), format, parser);
@@ -142,9 +142,7 @@ final class FilePass<E extends Exception> {
         } else if (columns.isOtherHeader(line.cells())) {
             inOtherTable = true;
             visitor.bad(new InvalidLine(
-                            "other-table",
-                            "another table begins here: delete it, or import it as a file of its own",
-                            "")
+                            "other-table", "another table begins here: delete it, or import it as a file of its own")
                     .at(line));
         } else if (!inOtherTable) {
             switch (totals.kind(line, format, visitor)) {
@@ -174,8 +172,7 @@ final class FilePass<E extends Exception> {
         if (repeated && line.number() == firstLine) {
             visitor.bad(new InvalidLine(
                             "repeated-table",
-                            "from here on, lines repeat or sum up other sales of this file, or are no sales: delete them",
-                            "")
+                            "from here on, lines repeat or sum up other sales of this file, or are no sales: delete them")
                     .at(line));
         }
         try {

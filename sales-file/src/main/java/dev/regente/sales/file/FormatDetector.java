@@ -1,8 +1,8 @@
 package dev.regente.sales.file;
 
-import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Days;
 import dev.regente.sales.table.Money;
+import dev.regente.sales.table.TableFile;
 import dev.regente.sales.table.UnusableFile;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +12,10 @@ import java.util.Set;
 /** Detects the formats of dates and amounts from the lines of a file. */
 final class FormatDetector {
     private final boolean semicolons;
+
+    /** In a workbook cells may be real dates, and numbers have a decimal point in every country. */
     private final boolean workbook;
+
     private String onlyDayFirst;
     private String onlyMonthFirst;
     private String ambiguous;
@@ -30,15 +33,11 @@ final class FormatDetector {
     private final boolean cards;
     private int fields = Integer.MAX_VALUE;
 
-    /**
-     * @param semicolons whether semicolons separate the fields, as spreadsheets write it in countries with decimal commas
-     * @param workbook whether cells may be real dates, and numbers have a decimal point in every country
-     */
-    FormatDetector(Columns columns, boolean semicolons, boolean workbook) {
-        moneyOut = new MoneyOut(columns);
-        cards = columns.hasCards();
-        this.semicolons = semicolons;
-        this.workbook = workbook;
+    FormatDetector(TableFile file) {
+        moneyOut = new MoneyOut(file.columns());
+        cards = file.columns().hasCards();
+        semicolons = file.hasSemicolons();
+        workbook = file.isWorkbook();
     }
 
     /**

@@ -21,6 +21,11 @@ final class InvalidLine extends Exception {
         this.value = shown(value);
     }
 
+    /** Creates a fault of the whole line. */
+    InvalidLine(String reason, String detail) {
+        this(reason, detail, "");
+    }
+
     /** Shortens wide gaps, so that the text after them is still shown. */
     private static String shown(String value) {
         return SafeText.of(WIDE_GAP.matcher(value).replaceAll(" … "));

@@ -68,7 +68,7 @@ final class OrderSurvey {
         this.columns = columns;
         this.unknown = unknown;
         this.decimals = decimals;
-        amountColumn = columns.indexes(Field.AMOUNT).get(0);
+        amountColumn = columns.first(Field.AMOUNT);
         quantityColumn =
                 unknown.stream().filter(columns::isQuantity).findFirst().orElse(-1);
         prices = unknown.stream().filter(columns::isPrice).toList();
@@ -159,9 +159,7 @@ final class OrderSurvey {
         }
         return unknown.stream().anyMatch(index -> {
             String text = Columns.cell(entry.cells(), index);
-            return !text.isEmpty()
-                    && Character.isLetter(text.charAt(0))
-                    && !text.equals(Columns.cell(last.cells(), index));
+            return TextNormalizer.beginsWithLetter(text) && !text.equals(Columns.cell(last.cells(), index));
         });
     }
 

@@ -129,7 +129,7 @@ final class SaleParser {
             throw new InvalidLine("bad-id", "{} is no id like a UUID", original);
         }
         if (!original.isEmpty() && amount.signum() > 0) {
-            throw new InvalidLine("no-return", "only a return, with an amount below zero, names an original sale", "");
+            throw new InvalidLine("no-return", "only a return, with an amount below zero, names an original sale");
         }
         SaleDetails details = new SaleDetails(
                 amount.signum() < 0,
@@ -158,15 +158,13 @@ final class SaleParser {
                         case "line-cut" -> "the file ends in the middle of this line";
                         default -> "a quote is not closed";
                     };
-            throw new InvalidLine(line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail, "");
+            throw new InvalidLine(line.fault().equals("line-open-quote") ? "line-quotes" : line.fault(), detail);
         }
         List<String> cells = line.cells();
         int width = columns.header().size();
         if (isShifted(format)) {
             throw new InvalidLine(
-                    "line-fields",
-                    "a separator inside a text seems to have moved the amount: put the text in quotes",
-                    "");
+                    "line-fields", "a separator inside a text seems to have moved the amount: put the text in quotes");
         }
         boolean more = cells.size() > width
                 && ((!file.isWorkbook() && cells.size() > format.fields())
@@ -176,8 +174,7 @@ final class SaleParser {
                     "line-fields",
                     cells.size() + " fields, not " + width
                             + " (an amount with a comma needs quotes, or semicolons between"
-                            + " the fields; a text with a separator needs quotes)",
-                    "");
+                            + " the fields; a text with a separator needs quotes)");
         }
     }
 
@@ -208,7 +205,7 @@ final class SaleParser {
             written = hints.store();
         }
         if (written.isEmpty()) {
-            throw new InvalidLine("bad-store", "no store", "");
+            throw new InvalidLine("bad-store", "no store");
         }
         Optional<String> found = stores.apply(written);
         String name = found.isPresent() ? written : SafeText.of(written);
@@ -240,12 +237,12 @@ final class SaleParser {
     }
 
     private static InvalidLine skipped() {
-        return new InvalidLine(EntryKinds.SKIPPED, "this line is skipped", "");
+        return new InvalidLine(EntryKinds.SKIPPED, "this line is skipped");
     }
 
     private BigDecimal leftOfOrder(long cents, FileFormat format) throws InvalidLine {
         if (cents == OrderLines.VOIDED) {
-            throw new InvalidLine(EntryKinds.VOIDED, "this sale was voided", "");
+            throw EntryKinds.voided();
         }
         if (cents != OrderLines.UNCLEAR) {
             return Survey.amount(cents);
@@ -312,7 +309,7 @@ final class SaleParser {
         String written = text(Field.DATE);
         if (written.isEmpty()) {
             if (dateAbove == null && format.dated()) {
-                throw new InvalidLine("no-date", "no date, though other lines have one", "");
+                throw new InvalidLine("no-date", "no date, though other lines have one");
             }
             return dateAbove == null ? null : dateAbove.toString();
         }
@@ -332,7 +329,7 @@ final class SaleParser {
         }
         if (written.isEmpty()) {
             if (catalog.needsSeller()) {
-                throw new InvalidLine("no-seller", "no seller", "");
+                throw new InvalidLine("no-seller", "no seller");
             }
             return null;
         }
@@ -364,7 +361,7 @@ final class SaleParser {
         String text = oneLine(field);
         if (text.length() > limit) {
             String name = field.name().toLowerCase(Locale.ROOT);
-            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit, "");
+            throw new InvalidLine("bad-" + name, "the " + name + " is longer than " + limit);
         }
         return text.isEmpty() ? null : text;
     }

@@ -458,19 +458,9 @@ public final class SalesFile {
         return file.columns();
     }
 
-    /** Returns the names of the sheets; none if this is no workbook. */
-    public List<String> sheets() {
-        return file.sheets();
-    }
-
-    /** Returns the line with the headings, as it is in the file. */
-    public String header() {
-        return file.headerText();
-    }
-
-    /** Whether spreadsheets need a byte-order mark to read lines copied from this file. */
-    public boolean needsByteOrderMark() {
-        return file.needsByteOrderMark();
+    /** Returns the table, with its sheets and the line of its headings. */
+    public TableFile table() {
+        return file;
     }
 
     /** Passes the generated id of each line to {@code ids}; lines with an id of their own do not use it. */

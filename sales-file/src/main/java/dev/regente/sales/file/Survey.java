@@ -185,11 +185,7 @@ final class Survey {
         }
         return choices.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Doubt(
-                        Doubt.Kind.STORE,
-                        columns.label(columns.indexes(Field.STORE).get(0)),
-                        false,
-                        choices));
+                : Optional.of(new Doubt(Doubt.Kind.STORE, columns.label(columns.first(Field.STORE)), false, choices));
     }
 
     /** Returns the answers that give the expected sum, and the unused columns whose sum is the difference. */

@@ -194,9 +194,8 @@ final class ValueSurvey {
         return entry.row().details().original() != null
                 || meanings.meaning(entry.cells()) != null
                 || entry.cells().stream()
-                        .anyMatch(cell -> !cell.isEmpty()
-                                && Character.isLetter(cell.charAt(0))
-                                && meanings.sense(cell) == ValueCategory.BACK);
+                        .anyMatch(cell ->
+                                TextNormalizer.beginsWithLetter(cell) && meanings.sense(cell) == ValueCategory.BACK);
     }
 
     /** Returns the counts of a value; null for one that is not worth the room. */
@@ -289,7 +288,7 @@ final class ValueSurvey {
                         : lines.countedSum + Math.abs(lines.sum) == cents
                                 ? Meaning.RETURN
                                 : lines.countedSum - Math.abs(lines.sum) == cents ? Meaning.SALE : null;
-                if (meaning != null && !value.isEmpty() && Character.isLetter(value.charAt(0))) {
+                if (meaning != null && TextNormalizer.beginsWithLetter(value)) {
                     found.add(new AnswerTrials.Candidate(label + ": " + value, meaning.answer(label, value)));
                 }
             }
@@ -323,12 +322,14 @@ final class ValueSurvey {
         boolean hasSales = any(values, ValueCategory.SALE);
         boolean hasPayments = !hasSales && !column.isStatement && any(values, ValueCategory.PAYMENT);
         boolean hasKinds = isNamed
-                ? hasSales
-                        || any(values, ValueCategory.BACK)
-                        || any(values, ValueCategory.OTHER_ENTRY)
-                        || any(values, ValueCategory.SALE_OR_EXPENSE)
-                        || any(values, ValueCategory.PROGRESS)
-                        || any(values, ValueCategory.PENDING)
+                ? any(
+                        values,
+                        ValueCategory.SALE,
+                        ValueCategory.BACK,
+                        ValueCategory.OTHER_ENTRY,
+                        ValueCategory.SALE_OR_EXPENSE,
+                        ValueCategory.PROGRESS,
+                        ValueCategory.PENDING)
                 : values.stream().anyMatch(lines -> ValueCategory.isKindOfEntry(lines.text));
         boolean hasKnown = hasKinds || column.isStatement;
         boolean showsSign = column.topic == Topic.KINDS
@@ -355,8 +356,8 @@ final class ValueSurvey {
         };
     }
 
-    private boolean any(List<Lines> values, ValueCategory sense) {
-        return values.stream().anyMatch(lines -> meanings.sense(lines.text) == sense);
+    private boolean any(List<Lines> values, ValueCategory... senses) {
+        return values.stream().anyMatch(lines -> List.of(senses).contains(meanings.sense(lines.text)));
     }
 
     private boolean isNegativeKind(Lines lines) {

@@ -96,7 +96,7 @@ public final class Columns {
                         .matcher(Headings.normalize(heading(Field.AMOUNT)))
                         .matches();
         mayHaveOrderTotals = has(Field.AMOUNT)
-                && names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\btotal\\b.*")
+                && amountName().matches(".*\\btotal\\b.*")
                 && names.stream()
                         .noneMatch(name -> Headings.QUANTITIES.contains(name)
                                 || Headings.ITEM_WORD.matcher(name).matches());
@@ -162,8 +162,7 @@ public final class Columns {
 
     /** Whether the user chose the column of this field. */
     public boolean isAnswered(Field field) {
-        return answered.containsValue(field)
-                || (has(field) && isRenamed(indexes.get(field).get(0)));
+        return answered.containsValue(field) || (has(field) && isRenamed(first(field)));
     }
 
     /** Whether the user gave this column another name. */
@@ -174,6 +173,15 @@ public final class Columns {
     /** Returns the columns of a field. */
     public List<Integer> indexes(Field field) {
         return indexes.get(field);
+    }
+
+    /** Returns the first column of a field that the table has. */
+    public int first(Field field) {
+        return indexes.get(field).get(0);
+    }
+
+    private String amountName() {
+        return names.get(first(Field.AMOUNT));
     }
 
     /** Returns the heading of a column without case, accents and punctuation. */
@@ -232,7 +240,7 @@ public final class Columns {
                 || names.stream().noneMatch(Headings.QUANTITIES::contains)) {
             return;
         }
-        int place = indexes.get(Field.AMOUNT).get(0);
+        int place = first(Field.AMOUNT);
         boolean total = !findIndexes(Field.AMOUNT, 1).isEmpty();
         if (Headings.PRICES.contains(names.get(place)) || (total && ranks.get(Field.AMOUNT) == 0)) {
             refuse(new UnusableFile("file-price", header.get(place)), true);
@@ -241,8 +249,7 @@ public final class Columns {
 
     /** Whether each line has the total of its whole order. */
     public boolean hasOrderTotals() {
-        return Headings.ORDER_TOTALS.contains(
-                names.get(indexes.get(Field.AMOUNT).get(0)));
+        return Headings.ORDER_TOTALS.contains(amountName());
     }
 
     /** Whether nothing in the headings speaks against that. */
@@ -257,8 +264,7 @@ public final class Columns {
 
     /** Whether the amounts are totals, of an item or of an order. */
     public boolean hasTotals() {
-        return hasOrderTotals()
-                || names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\b(total|order|pedido)\\b.*");
+        return hasOrderTotals() || amountName().matches(".*\\b(total|order|pedido)\\b.*");
     }
 
     /** Whether a line repeats the headings of this table, as in joined files and on printed pages. */
@@ -305,7 +311,7 @@ public final class Columns {
 
     /** Returns the heading of the first column of a field, as it is in the file. */
     public String heading(Field field) {
-        return header.get(indexes.get(field).get(0));
+        return header.get(first(field));
     }
 
     public boolean has(Field field) {
@@ -314,9 +320,7 @@ public final class Columns {
 
     /** Whether the heading of the dates says that their times are in UTC. */
     public boolean hasTimesInUtc() {
-        Matcher zone = has(Field.DATE)
-                ? Headings.ZONE.matcher(names.get(indexes.get(Field.DATE).get(0)))
-                : null;
+        Matcher zone = has(Field.DATE) ? Headings.ZONE.matcher(names.get(first(Field.DATE))) : null;
         return zone != null
                 && zone.matches()
                 && !zone.group(2).equals("brt")
@@ -358,7 +362,7 @@ public final class Columns {
 
     /** Whether the amounts are what is left after returns and fees. */
     public boolean hasNetAmounts() {
-        return names.get(indexes.get(Field.AMOUNT).get(0)).matches(".*\\b(net|liquido)\\b.*");
+        return amountName().matches(".*\\b(net|liquido)\\b.*");
     }
 
     /** Whether the heading of this column says that its amounts are prices of single items. */
@@ -399,7 +403,7 @@ public final class Columns {
     public int lastRequired() {
         int last = 0;
         for (Field field : List.of(Field.STORE, Field.AMOUNT, Field.DATE)) {
-            last = Math.max(last, has(field) ? indexes.get(field).get(0) : 0);
+            last = Math.max(last, has(field) ? first(field) : 0);
         }
         return last;
     }
@@ -444,12 +448,12 @@ public final class Columns {
 
     /** Returns the cell to the right of the column of {@code field}. */
     public String textAfter(Field field, List<String> cells) {
-        return has(field) ? cell(cells, indexes.get(field).get(0) + 1) : "";
+        return has(field) ? cell(cells, first(field) + 1) : "";
     }
 
     /** Returns the role of the column to the right of that of {@code field}. */
     public Optional<Field> fieldAfter(Field field) {
-        return has(field) ? field(indexes.get(field).get(0) + 1) : Optional.empty();
+        return has(field) ? field(first(field) + 1) : Optional.empty();
     }
 
     /** Returns a cell of a line, or an empty text. */

@@ -11,10 +11,16 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 
 /** The content of a file, which is read several times: a file on the user's machine, or an upload. */
-public abstract class FileContent {
+public final class FileContent {
+    /** Null for content in memory. */
+    private final Path path;
+
+    private final byte[] bytes;
     private final Limits limits;
 
-    private FileContent(Limits limits) {
+    private FileContent(Path path, byte[] bytes, Limits limits) {
+        this.path = path;
+        this.bytes = bytes;
         this.limits = limits;
     }
 
@@ -26,50 +32,26 @@ public abstract class FileContent {
         if (!Files.isRegularFile(path)) {
             throw new UnusableFile("file-pipe");
         }
-        return new FileContent(Limits.ofOwnFile()) {
-            @Override
-            InputStream open() throws IOException {
-                return Files.newInputStream(path);
-            }
-
-            @Override
-            SeekableByteChannel openChannel() throws IOException {
-                return Files.newByteChannel(path);
-            }
-
-            @Override
-            ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
-                return new ReadableWorkbook(path.toFile(), options);
-            }
-        };
+        return new FileContent(path, null, Limits.ofOwnFile());
     }
 
     /** Returns content in memory. */
     public static FileContent of(byte[] bytes, Limits limits) {
-        return new FileContent(limits) {
-            @Override
-            InputStream open() {
-                return new ByteArrayInputStream(bytes);
-            }
-
-            @Override
-            SeekableByteChannel openChannel() {
-                return new SeekableInMemoryByteChannel(bytes);
-            }
-
-            @Override
-            ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
-                return new ReadableWorkbook(open(), options);
-            }
-        };
+        return new FileContent(null, bytes, limits);
     }
 
-    abstract InputStream open() throws IOException;
+    InputStream open() throws IOException {
+        return path == null ? new ByteArrayInputStream(bytes) : Files.newInputStream(path);
+    }
 
-    abstract SeekableByteChannel openChannel() throws IOException;
+    SeekableByteChannel openChannel() throws IOException {
+        return path == null ? new SeekableInMemoryByteChannel(bytes) : Files.newByteChannel(path);
+    }
 
     /** Call this only after {@link WorkbookCheck}: the library allocates whatever a workbook asks for. */
-    abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
+    ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
+        return path == null ? new ReadableWorkbook(open(), options) : new ReadableWorkbook(path.toFile(), options);
+    }
 
     public Limits limits() {
         return limits;

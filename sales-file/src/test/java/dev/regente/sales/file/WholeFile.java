@@ -36,6 +36,6 @@ record WholeFile(String header, List<SalesFile.Row> rows, List<BadLine> bad) {
         found.rows.clear();
         found.bad.clear();
         file.read(visitor);
-        return new WholeFile(file.header(), found.rows, found.bad);
+        return new WholeFile(file.table().headerText(), found.rows, found.bad);
     }
 }

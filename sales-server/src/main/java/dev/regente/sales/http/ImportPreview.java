@@ -81,7 +81,7 @@ final class ImportPreview {
                                             : field.name().toLowerCase(Locale.ROOT))
                                     .orElse(""));
         }
-        found.file().sheets().forEach(answer.putArray("sheets")::add);
+        found.file().table().sheets().forEach(answer.putArray("sheets")::add);
         ArrayNode notes = answer.putArray("notes");
         summary.notes().forEach(note -> {
             ArrayNode values = notes.addObject().put("note", note.word()).putArray("values");

@@ -355,7 +355,7 @@ public final class ImportCommand extends SalesAction.Change {
 
     private void send(SalesClient client, SalesFile sales) throws SalesException {
         ProgressBar bar = bar(summary.all().count());
-        try (RejectsFile left = new RejectsFile(rejects, sales)) {
+        try (RejectsFile left = new RejectsFile(rejects, sales.table())) {
             importer = new Importer(
                     client,
                     summary.duplicates().importId(sales),

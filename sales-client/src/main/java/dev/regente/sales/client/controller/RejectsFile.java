@@ -1,7 +1,7 @@
 package dev.regente.sales.client.controller;
 
 import dev.regente.sales.file.BadLine;
-import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.table.TableFile;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -12,11 +12,11 @@ import java.nio.file.Path;
 /** A file for the lines that an import left out, with the headings of the imported file. Created with the first such line. */
 final class RejectsFile implements Closeable {
     private final Path path;
-    private final SalesFile source;
+    private final TableFile source;
     private BufferedWriter out;
 
     /** @param path null to write no file */
-    RejectsFile(Path path, SalesFile source) {
+    RejectsFile(Path path, TableFile source) {
         this.path = path;
         this.source = source;
     }
@@ -28,7 +28,7 @@ final class RejectsFile implements Closeable {
         try {
             if (out == null) {
                 out = Files.newBufferedWriter(path);
-                out.write((source.needsByteOrderMark() ? "\uFEFF" : "") + source.header() + "\n");
+                out.write((source.needsByteOrderMark() ? "\uFEFF" : "") + source.headerText() + "\n");
             }
             out.write(line.text() + "\n");
         } catch (IOException e) {
