@@ -24,7 +24,8 @@ class RefusalTextsTest {
             Pattern.compile("badRequest\\(\\s*\"([a-z-]+[a-z])\""),
             Pattern.compile("^ {8}[A-Z_]+\\(\"([a-z-]+)\"\\)", Pattern.MULTILINE));
 
-    private static final Pattern FIELDS = Pattern.compile("InvalidInput\\(\\s*\"([A-Za-z-]+)\"");
+    /** The fields and parameters whose names are part of a reason. */
+    private static final Pattern FIELDS = Pattern.compile("(?:InvalidInput|\\.either)\\(\\s*\"([A-Za-z-]+)\"");
 
     private static Set<String> reasons() throws IOException {
         Path sources = Path.of(System.getProperty("regente.home")).resolve("sales-server/src/main/java");

@@ -162,7 +162,7 @@ final class AccountRoutes {
         String next = body.text("password");
         Passwords.check(next);
         return api.authenticate(exchange).thenCompose(caller -> {
-            Cpf cpf = caller.user().cpf();
+            Cpf cpf = caller.cpf();
             return checkPassword(cpf, Optional.of(caller.user()), current)
                     .thenCompose(matched -> setPassword(cpf, next, cpf, Optional.of(caller.session())));
         });
@@ -175,7 +175,7 @@ final class AccountRoutes {
         Passwords.check(next);
         return api.authenticateManager(exchange, "sets the password of another").thenCompose(caller -> {
             checkExists(cpf);
-            return setPassword(cpf, next, caller.user().cpf(), Optional.empty());
+            return setPassword(cpf, next, caller.cpf(), Optional.empty());
         });
     }
 
@@ -229,7 +229,7 @@ final class AccountRoutes {
                         ? api.authenticateManager(
                                 exchange, role == Role.MANAGER ? "creates a manager's account" : "opens accounts here")
                         : api.authenticate(exchange))
-                .thenApply(caller -> Optional.of(caller.user().cpf()));
+                .thenApply(caller -> Optional.of(caller.cpf()));
     }
 
     /** {@code POST /api/users/{cpf}/close}: ends all logins of this user for good; a new password allows them again. */
@@ -239,8 +239,7 @@ final class AccountRoutes {
                 .thenCompose(caller -> {
                     checkExists(cpf);
                     return api.submit(
-                            new Command.CloseAccount(
-                                    cpf, Optional.of(caller.user().cpf()), api.now()),
+                            new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.now()),
                             Decision.AccountClosed.class);
                 })
                 .thenApply(closed -> Reply.ok(Json.user(closed.user())));

@@ -62,8 +62,7 @@ record BatchRoutes(Services services, Api api) {
     private void checkMayAddTo(String importId, Caller caller) {
         services.database()
                 .read(view -> view.imported(importId))
-                .filter(found -> !found.by().equals(caller.user().cpf()))
-                .ifPresent(found -> caller.requireManager("adds to the imports of others"));
+                .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "adds to the imports of others"));
     }
 
     private static Reply reply(Decision decision) {
@@ -98,8 +97,7 @@ record BatchRoutes(Services services, Api api) {
         if (!faults.isEmpty()) {
             throw Problem.withFaults(400, "bad-batch", faults, "nothing was recorded: see faults for what is wrong");
         }
-        return new Command.RecordBatch(
-                id, contentHash(sales), sales, today, caller.user().cpf(), api.now(), source);
+        return new Command.RecordBatch(id, contentHash(sales), sales, today, caller.cpf(), api.now(), source);
     }
 
     private static Cpf seller(Body body, Caller caller) {
@@ -107,7 +105,7 @@ record BatchRoutes(Services services, Api api) {
             if (caller.user().role() != Role.SELLER) {
                 throw Problem.of(400, "missing-field", "the field seller is missing");
             }
-            return caller.user().cpf();
+            return caller.cpf();
         });
     }
 
@@ -124,7 +122,7 @@ record BatchRoutes(Services services, Api api) {
                     sale.dateGiven() ? sale.date() : "",
                     sale.product(),
                     sale.note()));
-            if (!sale.details().equals(Sale.Details.NOTHING)) {
+            if (sale.hasDetails()) {
                 fields.addAll(List.of(
                         sale.details().original(),
                         sale.details().payment(),
@@ -171,9 +169,7 @@ record BatchRoutes(Services services, Api api) {
         return api.read(exchange, (view, caller) -> {
             var found =
                     view.imported(id).orElseThrow(() -> Problem.of(404, "unknown-import", "there is no such import"));
-            if (!found.by().equals(caller.user().cpf())) {
-                caller.requireManager("sees the imports of others");
-            }
+            caller.requireOwnerOrManager(found.by(), "sees the imports of others");
             return Reply.ok(json(new SalesView.ImportTotal(found, view.ofImport(id))));
         });
     }
@@ -214,7 +210,7 @@ record BatchRoutes(Services services, Api api) {
         String reason = Texts.reason(Body.of(exchange, "reason", "alike").text("reason"));
         return api.authenticateManager(exchange, "changes a whole import")
                 .thenCompose(caller -> api.submit(
-                        command.apply(id, new Sale.Voiding(caller.user().cpf(), reason, api.now())),
+                        command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
                         Decision.ImportChanged.class))
                 .thenApply(done -> Reply.ok(Json.object()
                         .put("id", done.source())

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Parses the JSON object of a request. Every error names the field. */
-final class Body {
+record Body(JsonNode object) {
     private static final int MAX_DEPTH = 8;
     private static final int MAX_DIGITS = 40;
 
@@ -31,12 +31,6 @@ final class Body {
                         .maxStringLength((int) SalesHttp.MAX_BODY_BYTES)
                         .maxNumberLength(MAX_DIGITS)
                         .build());
-    }
-
-    private final JsonNode object;
-
-    private Body(JsonNode object) {
-        this.object = object;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.regente.sales.http;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
 import java.nio.charset.StandardCharsets;
@@ -27,10 +28,25 @@ record Caller(User user, Value.Bytes session) {
         }
     }
 
+    Cpf cpf() {
+        return user.cpf();
+    }
+
+    boolean isManager() {
+        return user.role() == Role.MANAGER;
+    }
+
     /** Throws 403 unless the user is a manager. */
     void requireManager(String action) {
-        if (user.role() != Role.MANAGER) {
+        if (!isManager()) {
             throw Problem.of(403, "not-a-manager", "only a manager " + action);
+        }
+    }
+
+    /** Throws 403 unless the user is this owner, or a manager. */
+    void requireOwnerOrManager(Cpf owner, String action) {
+        if (!owner.equals(cpf())) {
+            requireManager(action);
         }
     }
 }

@@ -26,8 +26,8 @@ record CatalogRoutes(Api api) {
         Body body = Body.of(exchange, "id", "name");
         Chain chain = new Chain(id(body), Texts.name("name", body.text("name")));
         return api.authenticateManager(exchange, "adds a chain")
-                .thenCompose(caller -> api.submit(
-                        new Command.AddChain(chain, caller.user().cpf(), api.now()), Decision.ChainAdded.class))
+                .thenCompose(caller ->
+                        api.submit(new Command.AddChain(chain, caller.cpf(), api.now()), Decision.ChainAdded.class))
                 .thenApply(added -> Reply.recorded(added.repeat(), Json.chain(added.chain())));
     }
 
@@ -40,8 +40,8 @@ record CatalogRoutes(Api api) {
                 Texts.cnpj(body.text("cnpj")),
                 Texts.id("chain", body.text("chain")));
         return api.authenticateManager(exchange, "adds a store")
-                .thenCompose(caller -> api.submit(
-                        new Command.AddStore(store, caller.user().cpf(), api.now()), Decision.StoreAdded.class))
+                .thenCompose(caller ->
+                        api.submit(new Command.AddStore(store, caller.cpf(), api.now()), Decision.StoreAdded.class))
                 .thenApply(added -> Reply.recorded(added.repeat(), Json.store(added.store())));
     }
 

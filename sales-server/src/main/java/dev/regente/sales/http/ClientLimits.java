@@ -1,6 +1,5 @@
 package dev.regente.sales.http;
 
-import dev.regente.sales.database.SalesData;
 import dev.regente.sales.domain.Role;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -48,9 +47,7 @@ final class ClientLimits {
 
     private boolean isManager(Exchange exchange) {
         return exchange.optionalSession()
-                .flatMap(services.database()::login)
-                .filter(login -> login.expiresMillis() > services.clock().millis())
-                .map(SalesData.Login::user)
+                .flatMap(services::loggedIn)
                 .filter(user -> user.role() == Role.MANAGER)
                 .isPresent();
     }

@@ -56,7 +56,7 @@ record DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
         if (exchange.header(Forwarding.HOPS_HEADER) != null) {
             throw Problem.of(404, "unknown-node", "the request was forwarded to the wrong node; check --advertise");
         }
-        return forwarding.forward(exchange, address);
+        return forwarding.forward(exchange, address, () -> false);
     }
 
     private static ClusterStatus.Node targetNode(Exchange exchange, ClusterStatus status) {
@@ -64,9 +64,7 @@ record DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
         NodeId target = text == null
                 ? status.self()
                 : NodeId.of(text.matches("[1-9][0-9]{0,3}") ? Integer.parseInt(text) : Integer.MAX_VALUE);
-        return status.nodes().stream()
-                .filter(node -> node.id().equals(target))
-                .findFirst()
+        return status.node(target)
                 .orElseThrow(() -> Problem.of(404, "unknown-node", "there is no such node; see /api/cluster"));
     }
 }

@@ -5,7 +5,6 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
-import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.Threads;
@@ -93,7 +92,7 @@ final class EventRoutes implements AutoCloseable {
                             () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
                     .thenCompose(later -> managerSession(exchange, endNanos));
         }
-        if (api.caller(session, login).user().role() != Role.MANAGER) {
+        if (!api.caller(session, login).isManager()) {
             throw Problem.of(403, "not-a-manager", "only a manager watches the sales; leave the session out");
         }
         return CompletableFuture.completedFuture(Optional.of(session));
@@ -180,10 +179,7 @@ final class EventRoutes implements AutoCloseable {
 
     /** Whether the session is still valid: a stream may outlive the request, but not the session. */
     private boolean isValid(Value.Bytes session) {
-        return services.database()
-                .login(session)
-                .filter(login -> login.expiresMillis() > services.clock().millis())
-                .isPresent();
+        return services.loggedIn(session).isPresent();
     }
 
     /** The sales and voids that a client has not received, read from one snapshot. */

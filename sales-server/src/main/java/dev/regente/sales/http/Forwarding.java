@@ -20,7 +20,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Forwards requests to other nodes, for pages, which cannot follow a redirect to another origin. */
@@ -49,20 +48,14 @@ final class Forwarding {
 
     /**
      * @param certificate provides the authorities that signed the other nodes' certificates
-     * @param proxyTrust trusts the certificates of proxies, if there is no certificate
-     * @param plainAllowed whether requests may leave this machine unencrypted
      * @param secret see {@link SalesLog#secret}
      */
-    Forwarding(
-            Executor threads,
-            Optional<Certificate> certificate,
-            Optional<SSLContext> proxyTrust,
-            boolean plainAllowed,
-            long secret) {
+    Forwarding(Executor threads, Optional<Certificate> certificate, HttpSettings settings, long secret) {
         this.threads = threads;
         this.secret = HexFormat.of().toHexDigits(secret);
-        this.plainAllowed = plainAllowed;
-        this.client = proxyTrust.map(client()::sslContext).orElse(client()).build();
+        this.plainAllowed = settings.plainAllowed();
+        this.client =
+                settings.proxyTrust().map(client()::sslContext).orElse(client()).build();
         certificate.ifPresent(own ->
                 own.addListener(context -> client = client().sslContext(context).build()));
     }
@@ -93,11 +86,6 @@ final class Forwarding {
         CoordinatorMoved() {
             super("there is another coordinator", null, false, false);
         }
-    }
-
-    /** Forwards a request and sends the response to the client. */
-    CompletableFuture<Void> forward(Exchange exchange, URI coordinator) {
-        return forward(exchange, coordinator, () -> false);
     }
 
     /**

@@ -101,17 +101,16 @@ final class ImportRoutes {
     private record Reader(Catalog catalog, boolean isManager) {}
 
     private static Reader reader(SalesView view, Caller caller) {
-        boolean isManager = caller.user().role() == Role.MANAGER;
         List<Place> stores = view.stores().stream()
                 .map(store -> new Place(store.id(), store.name()))
                 .toList();
-        List<Place> sellers = !isManager
+        List<Place> sellers = !caller.isManager()
                 ? List.of()
                 : view.users(Role.SELLER).stream()
                         .filter(user -> !user.isClosed())
                         .map(user -> new Place(user.cpf().digits(), user.name()))
                         .toList();
-        return new Reader(Catalog.of(stores, sellers), isManager);
+        return new Reader(Catalog.of(stores, sellers), caller.isManager());
     }
 
     /** Runs on workers, and holds a connection to the database only while it compares. */
@@ -162,10 +161,10 @@ final class ImportRoutes {
                     new SalesFile.Hints(
                             query.optional("sheet").orElse(null),
                             query.optional("encoding").map(Charset::forName).orElse(null),
-                            query.optional("order").map(ImportRoutes::order).orElse(null),
-                            query.optional("store")
-                                    .map(id -> Texts.id("store", id))
+                            query.either("order", "day-first", "month-first")
+                                    .map(dayFirst -> dayFirst ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST)
                                     .orElse(null),
+                            query.id("store").orElse(null),
                             query.optional("seller")
                                     .map(cpf -> Cpf.parse(cpf).digits())
                                     .orElse(null),
@@ -184,14 +183,6 @@ final class ImportRoutes {
     private static BigDecimal total(String text) {
         return Money.parse(text, Money.Decimals.UNKNOWN)
                 .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total is an amount like 1234.50"));
-    }
-
-    private static Days.Order order(String text) {
-        return switch (text) {
-            case "day-first" -> Days.Order.DAY_FIRST;
-            case "month-first" -> Days.Order.MONTH_FIRST;
-            default -> throw Problem.of(400, "bad-order", "the parameter order is day-first or month-first");
-        };
     }
 
     private static Answers answers(String text) {

@@ -5,7 +5,6 @@ import dev.regente.sales.database.SaleFilter;
 import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
-import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Texts;
 import java.util.List;
 import java.util.Optional;
@@ -55,12 +54,12 @@ final class ListRoutes {
     CompletionStage<Reply> csv(Exchange exchange) {
         Query query = Query.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
         SaleFilter filter = filter(query);
-        SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
+        boolean spreadsheet = !query.either("for", "programs", "spreadsheet").orElse(true);
         CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
         if (!exports.tryAcquire()) {
             throw Problem.retryLater(429, "busy", 5, "two exports run already; try again when one is done");
         }
-        return visible.thenCompose(sales -> SalesCsv.write(exchange, database, sales, form, threads))
+        return visible.thenCompose(sales -> new SalesCsv(exchange, database, spreadsheet, threads).write(sales))
                 .whenComplete((any, failure) -> exports.release())
                 .thenApply(written -> null);
     }
@@ -78,33 +77,27 @@ final class ListRoutes {
     }
 
     private static SaleFilter visibleTo(Caller caller, SaleFilter filter) {
-        if (caller.user().role() == Role.MANAGER) {
+        if (caller.isManager()) {
             return filter;
         }
-        Cpf own = caller.user().cpf();
-        if (filter.seller().filter(seller -> !seller.equals(own)).isPresent()) {
-            caller.requireManager("sees the sales of others");
-        }
+        filter.seller().ifPresent(seller -> caller.requireOwnerOrManager(seller, "sees the sales of others"));
         return new SaleFilter(
-                filter.period(), Optional.of(own), filter.store(), filter.chain(), filter.voided(), filter.after());
+                filter.period(),
+                Optional.of(caller.cpf()),
+                filter.store(),
+                filter.chain(),
+                filter.voided(),
+                filter.after());
     }
 
     private static SaleFilter filter(Query query) {
         return new SaleFilter(
                 query.period(),
                 query.optional("seller").map(Cpf::parse),
-                query.optional("store").map(id -> Texts.id("store", id)),
-                query.optional("chain").map(id -> Texts.id("chain", id)),
-                query.optional("voided").map(ListRoutes::parseVoided),
+                query.id("store"),
+                query.id("chain"),
+                query.either("voided", "true", "false"),
                 query.optional("after").map(ListRoutes::parseCursor));
-    }
-
-    private static boolean parseVoided(String text) {
-        return switch (text) {
-            case "true" -> true;
-            case "false" -> false;
-            default -> throw Problem.of(400, "bad-voided", "the parameter voided is true or false");
-        };
     }
 
     private static String cursor(SalesView.Listed listed) {

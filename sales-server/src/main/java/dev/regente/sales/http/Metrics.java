@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** The metrics of the server, in the format of Prometheus. */
@@ -75,31 +76,29 @@ final class Metrics {
         for (String why : List.of("slow", "memory")) {
             counter(DROPPED, "Connections ended because the client took or sent too slowly", "why", why);
         }
-        gauge("regente.serving", "1 if this node serves as the coordinator", log, s -> s.serving() ? 1 : 0);
-        gauge("regente.leader", "Deprecated: use regente_serving", log, s -> s.serving() ? 1 : 0);
-        gauge("regente.term", "The term of the known leader", log, ClusterStatus::term);
-        gauge("regente.log.index", "The last index of this node's log", log, Metrics::ownIndex);
-        Gauge.builder("regente.applied.index", database, SalesData::applied)
-                .description("The last entry that this node's database contains")
-                .register(registry);
+        gauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
+        gauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
+        gauge("regente.term", "The term of the known leader", () -> log.status().term());
+        gauge("regente.log.index", "The last index of this node's log", () -> ownIndex(log.status()));
+        gauge("regente.applied.index", "The last entry that this node's database contains", database::applied);
         gauge(
                 "regente.data.age.seconds",
                 "How long ago this node's data was known to be all there was",
-                log,
-                s -> s.ageMillis().isPresent() ? s.ageMillis().getAsLong() / 1000.0 : Double.NaN);
+                () -> ageSeconds(log.status()));
         gauge(
                 "regente.trouble",
                 "1 if this node can neither serve nor answer queries although it runs",
-                log,
-                s -> s.trouble().isPresent() ? 1 : 0);
-        Gauge.builder("regente.mute", health, h -> h.whyMute().isPresent() ? 1 : 0)
-                .description("1 if this node has no vote")
-                .register(registry);
-        Gauge.builder("regente.node.certificate.expiry.seconds", health, h -> h.nodeCertificateEnd()
+                () -> log.status().trouble().isPresent() ? 1 : 0);
+        gauge(
+                "regente.mute",
+                "1 if this node has no vote",
+                () -> health.whyMute().isPresent() ? 1 : 0);
+        gauge(
+                "regente.node.certificate.expiry.seconds",
+                "When the certificate for the other nodes ends, in seconds since 1970",
+                () -> health.nodeCertificateEnd()
                         .map(end -> (double) end.getEpochSecond())
-                        .orElse(Double.NaN))
-                .description("When the certificate for the other nodes ends, in seconds since 1970")
-                .register(registry);
+                        .orElse(Double.NaN));
         new JvmMemoryMetrics().bindTo(registry);
         new ProcessorMetrics().bindTo(registry);
         FunctionCounter.builder("process.cpu.seconds", this, m -> processorSeconds())
@@ -116,10 +115,12 @@ final class Metrics {
                 .orElse(Double.NaN);
     }
 
-    private void gauge(String name, String description, SalesLog log, ToDoubleFunction<ClusterStatus> reading) {
-        Gauge.builder(name, log, l -> reading.applyAsDouble(l.status()))
-                .description(description)
-                .register(registry);
+    private void gauge(String name, String description, Supplier<Number> reading) {
+        Gauge.builder(name, reading).description(description).register(registry);
+    }
+
+    private static double ageSeconds(ClusterStatus status) {
+        return status.ageMillis().isPresent() ? status.ageMillis().getAsLong() / 1000.0 : Double.NaN;
     }
 
     private static double lag(ClusterStatus status, ClusterStatus.Node node) {
@@ -133,11 +134,10 @@ final class Metrics {
         return offset == null ? Double.NaN : offset.toMillis() / 1000.0;
     }
 
-    private static double ownIndex(ClusterStatus status) {
-        return status.nodes().stream()
-                .filter(node -> node.id().equals(status.self()))
-                .mapToLong(node -> node.lastIndex().orElse(0))
-                .sum();
+    private static long ownIndex(ClusterStatus status) {
+        return status.node(status.self())
+                .map(node -> node.lastIndex().orElse(0))
+                .orElse(0L);
     }
 
     private static List<MultiGauge.Row<?>> rows(
@@ -176,10 +176,10 @@ final class Metrics {
     }
 
     void addExpiryOf(Certificate certificate) {
-        Gauge.builder("regente.https.certificate.expiry.seconds", certificate, c -> c.validUntil()
-                        .getEpochSecond())
-                .description("When the certificate of HTTPS ends, in seconds since 1970")
-                .register(registry);
+        gauge(
+                "regente.https.certificate.expiry.seconds",
+                "When the certificate of HTTPS ends, in seconds since 1970",
+                () -> certificate.validUntil().getEpochSecond());
     }
 
     void recordRequest(String method, String route, int status, long nanos) {

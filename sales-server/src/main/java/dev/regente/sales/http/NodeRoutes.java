@@ -167,8 +167,9 @@ final class NodeRoutes {
     }
 
     private static boolean isObserver(ClusterStatus status) {
-        return status.nodes().stream()
-                .anyMatch(node -> node.id().equals(status.self()) && node.role().equals("observer"));
+        return status.node(status.self())
+                .filter(node -> node.role().equals("observer"))
+                .isPresent();
     }
 
     void metrics(Exchange exchange) {

@@ -7,15 +7,9 @@ import java.util.Optional;
 import org.eclipse.jetty.util.Fields;
 
 /** The query parameters of a request. Unknown ones are errors: a total without a mistyped filter would look right. */
-final class Query {
+record Query(Fields given) {
     /** Parameters that every route accepts, because they only choose the node that answers. */
     private static final List<String> ROUTING = List.of("forward", "stale");
-
-    private final Fields given;
-
-    private Query(Fields given) {
-        this.given = given;
-    }
 
     /**
      * Checks the query parameters of a request.
@@ -50,16 +44,31 @@ final class Query {
         return Optional.ofNullable(given.getValue(name));
     }
 
+    /** An optional parameter with two possible values: true for the first, false for the second. */
+    Optional<Boolean> either(String name, String first, String second) {
+        return optional(name).map(value -> {
+            if (!value.equals(first) && !value.equals(second)) {
+                throw Problem.of(400, "bad-" + name, "the parameter " + name + " is " + first + " or " + second);
+            }
+            return value.equals(first);
+        });
+    }
+
+    /** An optional id of a store or chain. */
+    Optional<String> id(String name) {
+        return optional(name).map(id -> Texts.id(name, id));
+    }
+
     /** An optional whole number between two bounds, both included; {@code defaultValue} if it is missing. */
     long number(String name, long min, long max, long defaultValue) {
-        Optional<String> given = optional(name);
-        if (given.isEmpty()) {
+        Optional<String> text = optional(name);
+        if (text.isEmpty()) {
             return defaultValue;
         }
         String bounds = max == Long.MAX_VALUE ? min + " or more" : min + " to " + max;
         Problem refusal = Problem.of(400, "bad-" + name, "the parameter " + name + " is a whole number, " + bounds);
         try {
-            long number = Long.parseLong(given.get());
+            long number = Long.parseLong(text.get());
             if (number < min || number > max) {
                 throw refusal;
             }

@@ -35,7 +35,7 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
                         throw Problem.of(403, "not-a-seller", "only a seller records sales");
                     }
                     LocalDate today = services.today();
-                    Sale sale = parseSale(body, id, caller.user().cpf(), today);
+                    Sale sale = parseSale(body, id, caller.cpf(), today);
                     return api.submit(new Command.RecordSale(sale, today, api.now()), Decision.SaleRecorded.class);
                 })
                 .thenApply(recorded -> {
@@ -88,9 +88,7 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
         return api.read(exchange, (view, caller) -> {
             Sale sale = view.sale(exchange.pathParam("id"))
                     .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.word(), "there is no such sale"));
-            if (!sale.seller().equals(caller.user().cpf())) {
-                caller.requireManager("sees the sales of others");
-            }
+            caller.requireOwnerOrManager(sale.seller(), "sees the sales of others");
             return Reply.ok(Json.sale(sale));
         });
     }
@@ -101,7 +99,7 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
         String reason = Texts.reason(Body.of(exchange, "reason").text("reason"));
         return api.authenticateManager(exchange, "voids a sale")
                 .thenCompose(caller -> api.submit(
-                        new Command.VoidSale(id, new Sale.Voiding(caller.user().cpf(), reason, api.now())),
+                        new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
                         Decision.SaleVoided.class))
                 .thenApply(voided -> Reply.ok(Json.sale(voided.sale())));
     }

@@ -29,41 +29,15 @@ final class SalesCsv {
             "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason";
     private static final String LATER_COLUMNS = ",payment,customer,original";
 
-    /** The format of the file. */
-    enum Form {
-        /** For programs: commas and decimal points. */
-        PROGRAMS(",", "", COLUMNS, LATER_COLUMNS),
-        /** For spreadsheets with decimal commas, as in Portuguese; they need a byte order mark to read accents. */
-        SPREADSHEET(
-                ";",
-                "\uFEFF",
-                "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo",
-                ";pagamento;cliente;original");
+    /** Spreadsheets need the byte order mark to read accents. */
+    private static final String SPREADSHEET_COLUMNS =
+            "\uFEFFid;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo";
 
-        private final String separator;
-        private final String byteOrderMark;
-        private final String columns;
-        private final String laterColumns;
-
-        Form(String separator, String byteOrderMark, String columns, String laterColumns) {
-            this.separator = separator;
-            this.byteOrderMark = byteOrderMark;
-            this.columns = columns;
-            this.laterColumns = laterColumns;
-        }
-
-        static Form parse(String name) {
-            return switch (name) {
-                case "programs" -> PROGRAMS;
-                case "spreadsheet" -> SPREADSHEET;
-                default -> throw Problem.of(400, "bad-for", "the parameter for is programs or spreadsheet");
-            };
-        }
-    }
+    private static final String LATER_SPREADSHEET_COLUMNS = ";pagamento;cliente;original";
 
     private final Exchange exchange;
     private final SalesData data;
-    private final Form form;
+    private final boolean spreadsheet;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     /** Whether to add the columns that version 0.1 did not have: not while all are empty, for its clients' sake. */
@@ -74,30 +48,30 @@ final class SalesCsv {
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
 
-    private SalesCsv(Exchange exchange, SalesData data, Form form, Executor threads) {
+    /**
+     * @param spreadsheet true for semicolons, decimal commas and Portuguese headings; false for programs: commas and decimal points
+     * @param threads runs the database reads
+     */
+    SalesCsv(Exchange exchange, SalesData data, boolean spreadsheet, Executor threads) {
         this.exchange = exchange;
         this.data = data;
-        this.form = form;
+        this.spreadsheet = spreadsheet;
         this.threads = threads;
     }
 
     /**
      * Sends all matching sales. If something fails midway, it aborts the connection, so that the client does not take a
      * partial file for a complete one.
-     *
-     * @param threads runs the database reads
      */
-    static CompletableFuture<Void> write(
-            Exchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
+    CompletableFuture<Void> write(SaleFilter filter) {
         exchange.header("Content-Disposition", "attachment; filename=sales.csv").begin(200, "text/csv; charset=utf-8");
-        SalesCsv csv = new SalesCsv(exchange, data, form, threads);
         if (exchange.isHead()) {
             exchange.write(true, new byte[0]);
-            csv.done.complete(null);
+            done.complete(null);
         } else {
-            csv.writePage(filter, true);
+            writePage(filter, true);
         }
-        return csv.done;
+        return done;
     }
 
     private void writePage(SaleFilter filter, boolean first) {
@@ -131,7 +105,8 @@ final class SalesCsv {
 
     private String header(SalesView view) {
         laterColumns = view.layout() > CommandCodec.VERSION;
-        return form.byteOrderMark + form.columns + (laterColumns ? form.laterColumns : "") + "\r\n";
+        String later = spreadsheet ? LATER_SPREADSHEET_COLUMNS : LATER_COLUMNS;
+        return (spreadsheet ? SPREADSHEET_COLUMNS : COLUMNS) + (laterColumns ? later : "") + "\r\n";
     }
 
     private void appendRow(StringBuilder text, Sale sale, SalesView view) {
@@ -157,19 +132,20 @@ final class SalesCsv {
                     sale.details().customer(),
                     sale.details().original()));
         }
+        String separator = spreadsheet ? ";" : ",";
         for (int i = 0; i < fields.size(); i++) {
-            text.append(i == 0 ? "" : form.separator)
+            text.append(i == 0 ? "" : separator)
                     .append(i == AMOUNT_COLUMN ? amount(fields.get(i)) : field(fields.get(i)));
         }
         text.append("\r\n");
     }
 
     private String field(String text) {
-        return form == Form.SPREADSHEET ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
+        return spreadsheet ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
     }
 
     /** Formats an amount. It is never escaped: a negative one is no formula. */
     private String amount(String amount) {
-        return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
+        return spreadsheet ? amount.replace('.', ',') : amount;
     }
 }

@@ -104,12 +104,8 @@ public final class SalesHttp implements AutoCloseable {
         RateLimiter limiter = new RateLimiter(settings.limits(), clients, metrics);
         ClientLimits limits =
                 new ClientLimits(services, clients, settings.limits().newAccount());
-        Forwarding forwarding = new Forwarding(
-                workers,
-                certificate,
-                settings.proxyTrust(),
-                settings.plainAllowed(),
-                services.log().secret());
+        Forwarding forwarding =
+                new Forwarding(workers, certificate, settings, services.log().secret());
         Api api = new Api(services, limiter, workers, shortTasks);
         Origins origins = new Origins(services);
         Pages pages = new Pages(services, origins);

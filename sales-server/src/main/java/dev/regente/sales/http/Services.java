@@ -1,6 +1,8 @@
 package dev.regente.sales.http;
 
+import dev.regente.election.kernel.Value;
 import dev.regente.sales.database.SalesData;
+import dev.regente.sales.domain.User;
 import dev.regente.sales.log.SalesLog;
 import java.time.Clock;
 import java.time.Duration;
@@ -34,6 +36,13 @@ public record Services(
     String now() {
         return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
                 clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(zone));
+    }
+
+    /** The user of a session, unless it is unknown on this node or has expired. */
+    Optional<User> loggedIn(Value.Bytes session) {
+        return database.login(session)
+                .filter(login -> login.expiresMillis() > clock.millis())
+                .map(SalesData.Login::user);
     }
 
     LocalDate today() {

@@ -5,7 +5,6 @@ import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Period;
-import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.file.RecordedSales;
 import dev.regente.sales.table.Limits;
@@ -28,17 +27,12 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
     @Override
     public Optional<String> importedFile(UUID id) {
         return view.imported(id.toString())
-                .map(found -> isManager() || found.by().equals(caller.user().cpf()) ? found.file() : "");
-    }
-
-    private boolean isManager() {
-        return caller.user().role() == Role.MANAGER;
+                .map(found -> caller.isManager() || found.by().equals(caller.cpf()) ? found.file() : "");
     }
 
     @Override
     public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws UnusableFile {
-        Optional<Cpf> seller =
-                isManager() ? Optional.empty() : Optional.of(caller.user().cpf());
+        Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(
                 new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());
         List<SalesView.Listed> page = view.list(filter, PAGE);

@@ -47,6 +47,11 @@ public record ClusterStatus(
     public record Node(
             NodeId id, String address, String role, OptionalLong lastIndex, Optional<URI> http, long layout) {}
 
+    /** Returns the node with this id, if it is a member. */
+    public Optional<Node> node(NodeId id) {
+        return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
+    }
+
     /** Returns the first voter not known to read entries of this layout. */
     public Optional<Node> cannotRead(long layout) {
         return nodes.stream()
@@ -64,14 +69,11 @@ public record ClusterStatus(
 
     /** Returns where callers reach this node, once it has reported that. */
     public Optional<URI> ownHttp() {
-        return nodes.stream().filter(node -> node.id().equals(self)).findFirst().flatMap(Node::http);
+        return node(self).flatMap(Node::http);
     }
 
     /** Returns where the leader answers requests, if it is another node and its address is known. */
     public Optional<URI> leaderHttp() {
-        return leader.filter(id -> !id.equals(self))
-                .flatMap(id ->
-                        nodes.stream().filter(node -> node.id().equals(id)).findFirst())
-                .flatMap(Node::http);
+        return leader.filter(id -> !id.equals(self)).flatMap(this::node).flatMap(Node::http);
     }
 }

@@ -25,19 +25,13 @@ public interface SalesLog {
     CompletionStage<?> confirmRead();
 
     /** Whether this node is the coordinator and accepts requests, as in {@link #status}. */
-    default boolean serving() {
-        return status().serving();
-    }
+    boolean serving();
 
     /** A random number that only the nodes of this cluster know, to recognize each other's requests. Never log it. */
-    default long secret() {
-        return 0;
-    }
+    long secret();
 
     /** Whether this is the {@link #secret} of another node. */
-    default boolean isSecretOfNode(long secret) {
-        return false;
-    }
+    boolean isSecretOfNode(long secret);
 
     /** Returns the cluster as this node sees it now. */
     ClusterStatus status();

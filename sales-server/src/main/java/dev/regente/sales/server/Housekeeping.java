@@ -47,25 +47,16 @@ final class Housekeeping implements AutoCloseable {
     /**
      * Starts the thread.
      *
-     * @param sampleLogins see {@link dev.regente.sales.http.AccountRules}
-     * @param zone the time zone in which the sample data is dated
      * @param eachSecond another task, run about once a second
      */
-    Housekeeping(
-            SalesData database,
-            NodeLog log,
-            FirstManagerFile firstManager,
-            boolean sampleLogins,
-            boolean demoData,
-            ZoneId zone,
-            Runnable eachSecond) {
-        this.sampleLogins = sampleLogins;
-        this.eachSecond = eachSecond;
+    Housekeeping(SalesData database, NodeLog log, NodeSettings settings, Runnable eachSecond) {
         this.database = database;
         this.log = log;
-        this.firstManager = firstManager;
-        this.demoData = demoData;
-        this.zone = zone;
+        this.firstManager = new FirstManagerFile(settings.data);
+        this.sampleLogins = settings.accountRules().sampleLogins();
+        this.demoData = settings.demoData;
+        this.zone = settings.zone;
+        this.eachSecond = eachSecond;
         this.thread = Threads.daemon("housekeeping", this::run);
         thread.start();
     }

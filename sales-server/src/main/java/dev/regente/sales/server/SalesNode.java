@@ -217,17 +217,10 @@ public final class SalesNode implements AutoCloseable {
         parts.push(election);
         log.started();
         whyMute = election.whyMute();
-        housekeeping = new Housekeeping(
-                data,
-                log,
-                new FirstManagerFile(settings.data),
-                settings.accountRules().sampleLogins(),
-                settings.demoData,
-                settings.zone,
-                () -> {
-                    whyMute = election.whyMute();
-                    publishState();
-                });
+        housekeeping = new Housekeeping(data, log, settings, () -> {
+            whyMute = election.whyMute();
+            publishState();
+        });
         parts.push(housekeeping);
         // closed first: the others must receive the state before the connection ends
         parts.push(this::publishState);

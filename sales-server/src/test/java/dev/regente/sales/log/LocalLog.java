@@ -84,6 +84,11 @@ public final class LocalLog implements SalesLog, AutoCloseable {
     }
 
     @Override
+    public boolean serving() {
+        return status().serving();
+    }
+
+    @Override
     public ClusterStatus status() {
         NodeId self = NodeId.of(1);
         NodeId other = NodeId.of(2);
