@@ -5,6 +5,7 @@ import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.PostgresServer;
 import dev.regente.kit.FaultProxy;
 import dev.regente.kit.FaultyNetwork;
+import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 
 /**
  * Sales servers on a network with faults: a proxy between any two nodes, and one in front of the HTTP port of each,
@@ -64,7 +66,7 @@ final class ChaosCluster implements AutoCloseable {
         long joining = replacesMachines
                 ? MachineChange.ALL.stream().filter(MachineChange::joins).count()
                 : 0;
-        servers = new SalesCluster(directory, size, (int) joining);
+        servers = new SalesCluster(directory, size, FreePorts.find(2 * (size + (int) joining)));
         network = FaultyNetwork.at(servers.electionPorts(), seed);
         members = servers.processes().ids().subList(0, size);
         for (int id : servers.processes().ids()) {
@@ -102,16 +104,11 @@ final class ChaosCluster implements AutoCloseable {
 
     /** Counts a node among the members from now on, or ends its process. */
     void replace(MachineChange change) throws IOException {
-        List<Integer> now = new ArrayList<>(members);
         if (change.joins()) {
-            now.add(change.node());
-        } else {
-            now.remove(Integer.valueOf(change.node()));
-        }
-        members = List.copyOf(now);
-        if (change.joins()) {
+            members = Stream.concat(members.stream(), Stream.of(change.node())).toList();
             saveCopy(change.node());
         } else {
+            members = others(change.node());
             servers.processes().stop(change.node());
         }
     }

@@ -28,24 +28,27 @@ public final class SalesCluster implements AutoCloseable {
     private final ProcessCluster processes;
     private IntFunction<String> peers;
     private IntFunction<List<String>> jvm = id -> List.of();
-    private IntFunction<List<String>> arguments = id -> List.of();
+    private volatile IntFunction<List<String>> arguments = id -> List.of();
     private IntFunction<List<String>> prefix = id -> List.of();
     private String mainClass = "dev.regente.cli.Main";
 
     /** Chooses ports, but starts no node. Data and logs go to this directory. */
     public SalesCluster(Path directory, int size) throws IOException {
-        this(directory, size, 0);
+        this(directory, size, FreePorts.find(2 * size));
     }
 
-    /** @param joining how many nodes can join later; they first observe */
-    SalesCluster(Path directory, int size, int joining) throws IOException {
+    /**
+     * Creates a cluster on these ports: one of each node for HTTP, then one of each for its peers.
+     *
+     * @param size the number of nodes at the start; if there are ports for more, those can join later, and first observe
+     */
+    public SalesCluster(Path directory, int size, List<Integer> ports) throws IOException {
         this.directory = directory;
         this.size = size;
-        int all = size + joining;
-        List<Integer> ports = FreePorts.find(2 * all);
-        electionPorts = ports.subList(0, all);
-        httpPorts = ports.subList(all, 2 * all);
-        processes = new ProcessCluster(directory, all, id -> command(directory, id));
+        int all = ports.size() / 2;
+        httpPorts = ports.subList(0, all);
+        electionPorts = ports.subList(all, 2 * all);
+        processes = new ProcessCluster(directory, all, this::command);
         String first = addresses(processes.ids().subList(0, size));
         peers = id -> id <= size ? first : first + "," + addresses(List.of(id)) + "/observer";
     }
@@ -82,7 +85,7 @@ public final class SalesCluster implements AutoCloseable {
         return this;
     }
 
-    private List<String> command(Path directory, int id) {
+    private List<String> command(int id) {
         boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // which does so by itself
         List<String> options = Arguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
         return Arguments.of(prefix.apply(id), ProcessCluster.java(options, mainClass, arguments(directory, id)));

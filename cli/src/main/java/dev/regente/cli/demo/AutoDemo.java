@@ -1,5 +1,6 @@
 package dev.regente.cli.demo;
 
+import dev.regente.election.loop.Waits;
 import dev.regente.sales.client.model.SalesClient;
 import dev.regente.sales.client.model.SalesException;
 import dev.regente.sales.file.Place;
@@ -96,10 +97,9 @@ final class AutoDemo {
             client.login(cpf, SampleUsers.PASSWORD);
             Seller.Rhythm rhythm = new Seller.Rhythm(interval.multipliedBy(i).dividedBy(settings.clients()), interval);
             List<String> ids = stores.stream().map(Place::id).toList();
-            threads.add(new Thread(new Seller(client, cpf, ids, rhythm, ledger, stop), "seller-" + (i + 1)));
+            threads.add(Waits.daemon("seller-" + (i + 1), new Seller(client, cpf, ids, rhythm, ledger, stop)));
         }
         progress.accept(settings.clients() + " clients are logged in, once each, and sell");
-        threads.forEach(thread -> thread.setDaemon(true));
         threads.forEach(Thread::start);
         try {
             script.run(Duration.ofSeconds(settings.seconds()));

@@ -3,6 +3,7 @@ package dev.regente.cli.demo;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.regente.election.loop.Waits;
 import dev.regente.sim.view.LiveServer;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -10,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -37,7 +39,8 @@ final class DemoServer implements AutoCloseable {
     private static final int THREADS = 2;
 
     private final HttpServer server;
-    private final ExecutorService threads;
+    private final ExecutorService threads =
+            Executors.newFixedThreadPool(THREADS, work -> Waits.daemon("demo-http", work));
     private final String basePath;
     private final List<String> pages;
     private final Nodes nodes;
@@ -52,11 +55,6 @@ final class DemoServer implements AutoCloseable {
         byte[] random = new byte[16];
         new SecureRandom().nextBytes(random);
         basePath = "/" + HexFormat.of().formatHex(random) + "/";
-        threads = Executors.newFixedThreadPool(THREADS, work -> {
-            Thread thread = new Thread(work, "demo-http");
-            thread.setDaemon(true);
-            return thread;
-        });
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.createContext(basePath, this::handle);
         server.setExecutor(threads);
@@ -93,8 +91,7 @@ final class DemoServer implements AutoCloseable {
     }
 
     private void route(HttpExchange exchange) throws IOException {
-        String query =
-                Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("");
+        String query = Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "");
         String path = exchange.getRequestURI().getPath().substring(basePath.length());
         switch (exchange.getRequestMethod() + " " + path) {
             case "GET sales" -> sendFigures(exchange);

@@ -14,23 +14,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
 /**
  * Reads the traces of all nodes of a demonstration. The nodes run on one machine, so their clocks agree. Only the
  * requested part is parsed as JSON, however long the traces are.
+ *
+ * @param traces the files of the nodes' option {@code --trace}
  */
-final class NodeTraces {
+record NodeTraces(List<Path> traces) {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String HEAD = "{\"format\":";
     private static final int MAX_EVENTS = 20_000;
-
-    private final List<Path> traces;
-
-    /** @param traces the files of the nodes' option {@code --trace} */
-    NodeTraces(List<Path> traces) {
-        this.traces = List.copyOf(traces);
-    }
 
     /**
      * Merges the traces around an event: from some time before it until some time after it. Blocks until then; empty if
@@ -68,13 +64,8 @@ final class NodeTraces {
         return found[0];
     }
 
-    /** Receives the lines of a trace. */
-    private interface LineConsumer {
-        void accept(String line, long wallMillis);
-    }
-
-    /** Reads the trace of a node with its rotated files, the oldest first. */
-    private static void read(Path trace, LineConsumer reader) throws IOException {
+    /** Reads the trace of a node with its rotated files, the oldest first. Each line comes with its time on the wall clock. */
+    private static void read(Path trace, ObjLongConsumer<String> reader) throws IOException {
         List<Path> files = Stream.of(".2", ".1", "")
                 .map(end -> trace.resolveSibling(trace.getFileName() + end))
                 .filter(Files::exists)
@@ -103,7 +94,7 @@ final class NodeTraces {
     }
 
     /** A part of a node's trace. The state that a process had before this part is added to its first event. */
-    private static final class TraceSection implements LineConsumer {
+    private static final class TraceSection implements ObjLongConsumer<String> {
         final List<TraceFile> processes = new ArrayList<>();
         private final long fromMillis;
         private final long toMillis;

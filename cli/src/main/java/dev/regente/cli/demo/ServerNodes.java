@@ -1,5 +1,6 @@
 package dev.regente.cli.demo;
 
+import dev.regente.bench.sales.SalesCluster;
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sales.client.model.NodeAddress;
@@ -8,7 +9,6 @@ import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -22,24 +22,13 @@ final class ServerNodes implements Nodes {
     /** The line that a server prints when a user of the cluster page wants to restart a killed node. */
     private static final Pattern RESTART = Pattern.compile("demo restart ([1-9])");
 
-    private final Path directory;
-    private final List<Integer> httpPorts;
-    private final String peers;
+    private final SalesCluster servers;
     private final ProcessCluster processes;
-    private volatile IntFunction<List<String>> options;
 
     /** Starts no node yet. Data and logs go to this directory; the ports are those of {@link #ports}. */
     ServerNodes(Path directory, List<Integer> ports, List<String> options) throws IOException {
-        this.directory = directory;
-        this.options = id -> options;
-        int size = ports.size() / 2;
-        httpPorts = ports.subList(0, size);
-        processes = new ProcessCluster(directory, size, this::command).listener(this::restartOnRequest);
-        peers = String.join(
-                ",",
-                ids().stream()
-                        .map(id -> id + "=127.0.0.1:" + ports.get(size + id - 1))
-                        .toList());
+        servers = new SalesCluster(directory, ports.size() / 2, ports).arguments(id -> options);
+        processes = servers.processes().listener(this::restartOnRequest);
     }
 
     /** Returns free ports: one of each node for HTTP, from {@code first} on if given, then one of each for peers. */
@@ -62,15 +51,7 @@ final class ServerNodes implements Nodes {
 
     /** Sets the options of {@code regente server}. The function is called at each start of a node. */
     void setOptions(IntFunction<List<String>> options) {
-        this.options = options;
-    }
-
-    private List<String> command(int id) {
-        List<String> words = new ArrayList<>(List.of("server", "--id", "" + id, "--peers", peers, "--demo-data"));
-        words.addAll(List.of("--http", "127.0.0.1:" + httpPorts.get(id - 1)));
-        words.addAll(List.of("--data", directory.resolve("node-" + id).toString()));
-        words.addAll(options.apply(id));
-        return ProcessCluster.java(List.of("-Dregente.endWithParent=true"), "dev.regente.cli.Main", words);
+        servers.arguments(options);
     }
 
     private void restartOnRequest(int from, String line) {
@@ -95,7 +76,7 @@ final class ServerNodes implements Nodes {
 
     @Override
     public NodeAddress address(int id) {
-        return NodeAddress.parse("127.0.0.1:" + httpPorts.get(id - 1));
+        return NodeAddress.parse("127.0.0.1:" + servers.port(id));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.regente.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.election.loop.Waits;
 import dev.regente.sales.client.model.Outcome;
 import dev.regente.sales.client.model.ReportQuery;
 import dev.regente.sales.client.model.Sale;
@@ -50,7 +51,7 @@ final class SteadyClient implements AutoCloseable {
     record Wait(long atMillis, long millis) {}
 
     private final Nodes nodes;
-    private final Thread thread = new Thread(this::run, "steady-client");
+    private final Thread thread = Waits.daemon("steady-client", this::run);
     private final Deque<Wait> waits = new ArrayDeque<>();
     private boolean selling;
     private long acknowledged;
@@ -68,7 +69,6 @@ final class SteadyClient implements AutoCloseable {
 
     SteadyClient(Nodes nodes) {
         this.nodes = nodes;
-        thread.setDaemon(true);
         thread.start();
     }
 
