@@ -1,5 +1,6 @@
 package dev.regente.bench.election;
 
+import dev.regente.bench.tool.Measurement;
 import dev.regente.election.picocli.TimingOptions;
 import java.util.List;
 import picocli.CommandLine.Mixin;
@@ -21,11 +22,7 @@ final class ClusterOptions {
 
     /** Rejects impossible sizes and times. */
     void check() {
-        for (int nodes : sizes) {
-            if (nodes < 2 || nodes > 9) {
-                throw new IllegalArgumentException("--nodes is " + nodes + ": give 2 to 9");
-            }
-        }
+        sizes.forEach(nodes -> Measurement.between("--nodes", nodes, 2, 9));
         if (timing.heartbeat().isZero()
                 || timing.timeout().isZero()
                 || timing.lease().isZero()) {

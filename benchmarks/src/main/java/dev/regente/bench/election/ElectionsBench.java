@@ -1,6 +1,7 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.ProcessCost;
 import dev.regente.bench.tool.Report;
 import dev.regente.bench.tool.Timings;
@@ -71,9 +72,9 @@ public final class ElectionsBench extends Measurement {
                 NodeCluster.Command command = programs.manyElections(options.algorithms.get(0), level, count);
                 try (NodeCluster cluster = new NodeCluster(size, newDirectory(), command)) {
                     allAgree(cluster, count, 0);
-                    cluster.sleep(warm);
+                    Pause.millis(warm.toMillis());
                     List<ProcessCost> before = cluster.costs();
-                    cluster.sleep(window);
+                    Pause.millis(window.toMillis());
                     ProcessCost.Mean cost = ProcessCost.mean(before, cluster.costs());
                     costs.add(new Cost(level, count, cost));
                     Timings half = new Timings();
@@ -121,7 +122,7 @@ public final class ElectionsBench extends Measurement {
     /** Kills the node that leads most elections. Returns false if the others did not agree on new leaders. */
     private boolean trial(NodeCluster cluster, int count, Timings half, Timings all)
             throws InterruptedException, IOException {
-        cluster.sleep(Duration.ofSeconds(2));
+        Pause.millis(2_000);
         int victim = cluster.processes().ids().stream()
                 .max(Comparator.comparingInt(node -> ledBy(cluster, count, node).size()))
                 .orElseThrow();

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -90,14 +89,8 @@ public final class FailoverBench extends Measurement {
                     : KubernetesFailover.measure(failover, report, newDirectory());
         }
         try (OtherLibraries others = new OtherLibraries(programs, libraries, null)) {
-            if (libraries.isEmpty()) {
-                report.begin("Fail-over", explanation());
-            } else {
-                report.begin(
-                        "Fail-over beside other libraries",
-                        "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.",
-                        explanation());
-            }
+            String title = libraries.isEmpty() ? "Fail-over" : "Fail-over beside other libraries";
+            report.begin(title, OtherLibraries.preparation(libraries), explanation());
             report.columns("algorithm | level | nodes | failure | trials | majority: median | p99 | max"
                     + " | all: median | p99 | max | changed again within 0.5 s | failed");
             List<List<FailoverTrials>> groups = groups(programs, others);
@@ -231,34 +224,30 @@ public final class FailoverBench extends Measurement {
                 "algorithm | level | nodes | failure | bare programs | Regente | x | embedded, no JVM options | x"
                         + (withOwn ? " | own program | x" : ""));
         for (List<FailoverTrials> group : groups) {
-            OptionalDouble bare = median(group, BARE);
-            OptionalDouble inProgram = median(group, EMBEDDED);
-            OptionalDouble ours = median(group.subList(0, 1), "");
-            OptionalDouble own = median(group, OWN);
+            double bare = medianOf(group, BARE);
+            String cells = cell(bare) + " | " + besideBare(medianOf(group.subList(0, 1), ""), bare);
+            String own = withOwn ? " | " + besideBare(medianOf(group, OWN), bare) : "";
             report.row(
-                    "%s | %s | %s | %s | %s | %s" + (withOwn ? " | %s | %s" : ""),
-                    group.get(0).kind.cells(),
-                    quotient(bare, OptionalDouble.of(1)),
-                    quotient(ours, OptionalDouble.of(1)),
-                    quotient(ours, bare),
-                    quotient(inProgram, OptionalDouble.of(1)),
-                    quotient(inProgram, bare),
-                    quotient(own, OptionalDouble.of(1)),
-                    quotient(own, bare));
+                    "%s | %s | %s%s",
+                    group.get(0).kind.cells(), cells, besideBare(medianOf(group, EMBEDDED), bare), own);
         }
     }
 
-    private static OptionalDouble median(List<FailoverTrials> group, String suffix) {
+    /** Returns NaN if no program with this end of its name was measured. */
+    private static double medianOf(List<FailoverTrials> group, String suffix) {
         return group.stream()
                 .filter(each -> each.kind.program().endsWith(suffix) && each.all.size() > 0)
                 .mapToDouble(each -> each.all.quantile(0.5))
-                .findFirst();
+                .findFirst()
+                .orElse(Double.NaN);
     }
 
-    private static String quotient(OptionalDouble value, OptionalDouble unit) {
-        return value.isEmpty() || unit.isEmpty()
-                ? "-"
-                : String.format(Locale.ROOT, "%.1f", value.getAsDouble() / unit.getAsDouble());
+    private static String besideBare(double millis, double bare) {
+        return cell(millis) + " | " + cell(millis / bare);
+    }
+
+    private static String cell(double value) {
+        return Double.isNaN(value) ? "-" : String.format(Locale.ROOT, "%.1f", value);
     }
 
     private static void reportPausedLeaders(Report report, List<List<FailoverTrials>> groups) {

@@ -1,5 +1,6 @@
 package dev.regente.bench.election;
 
+import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.Timings;
 import dev.regente.kit.ProcessCluster;
 import java.io.IOException;
@@ -100,9 +101,9 @@ final class FailoverTrials implements AutoCloseable {
     double growthPerMinute(LongSupplier counter) throws IOException, InterruptedException {
         cluster = start.cluster();
         cluster.awaitLeaders(1, cluster.processes().ids(), 0, TIMEOUT);
-        cluster.sleep(UNTIL_REST);
+        Pause.millis(UNTIL_REST.toMillis());
         long before = counter.getAsLong();
-        cluster.sleep(REST);
+        Pause.millis(REST.toMillis());
         return (counter.getAsLong() - before) * 60.0 / REST.toSeconds();
     }
 
@@ -127,7 +128,7 @@ final class FailoverTrials implements AutoCloseable {
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
-        cluster.sleep(Duration.ofMillis(600 + waits.nextInt(800)));
+        Pause.millis(600 + waits.nextInt(800));
         if (!cluster.awaitLeaders(1, nodes.ids(), 0, TIMEOUT)) {
             return false;
         }
@@ -154,7 +155,7 @@ final class FailoverTrials implements AutoCloseable {
         long untilAll = cluster.nanosToAgree(0, rest, rest.size(), before);
         all.addNanos(untilAll);
         slow.end(untilAll / 1e6, cluster.eventsSince(before));
-        cluster.sleep(Duration.ofMillis(500));
+        Pause.millis(500);
         changedAgain += rest.stream().allMatch(node -> cluster.leader(0, node) == next) ? 0 : 1;
         if (kind.failure().equals("hand-off")) {
             return true;

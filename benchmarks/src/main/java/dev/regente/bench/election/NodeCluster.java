@@ -188,11 +188,6 @@ final class NodeCluster implements AutoCloseable {
         return true;
     }
 
-    /** Waits for this time. */
-    void sleep(Duration time) throws InterruptedException {
-        await(() -> false, time);
-    }
-
     /** Returns how long after {@code since} this many nodes agreed on the leader that the first of them has now. */
     synchronized long nanosToAgree(int election, List<Integer> nodes, int need, long since) {
         List<Report> theirs = reports.get(election).stream()

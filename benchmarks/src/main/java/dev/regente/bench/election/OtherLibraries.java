@@ -64,6 +64,13 @@ final class OtherLibraries implements AutoCloseable {
                 nodes.options().timing.timeout().toMillis());
     }
 
+    /** Returns what a page says to do before its command; nothing if it measures no other library. */
+    static String preparation(List<String> names) {
+        return names.isEmpty()
+                ? ""
+                : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.";
+    }
+
     /** Returns the command of a node of this library. Starts the servers that it needs. */
     NodeCluster.Command node(String name) throws IOException {
         if (name.equals(CURATOR) && zooKeeper == null) {

@@ -1,6 +1,7 @@
 package dev.regente.bench.election;
 
 import dev.regente.bench.tool.Measurement;
+import dev.regente.bench.tool.Pause;
 import dev.regente.bench.tool.ProcessCost;
 import dev.regente.bench.tool.Report;
 import dev.regente.election.picocli.DurationConverter;
@@ -72,10 +73,10 @@ public final class RestBench extends Measurement {
                 }
             }
             groups.put(IDLE, new NodeCluster(1, newDirectory(), programs.program(Idle.class)));
-            groups.get(BARE).sleep(warm);
+            Pause.millis(warm.toMillis());
             Map<String, List<ProcessCost>> before = new LinkedHashMap<>();
             groups.forEach((name, group) -> before.put(name, group.costs()));
-            groups.get(BARE).sleep(window);
+            Pause.millis(window.toMillis());
             Map<String, List<ProcessCost>> after = new LinkedHashMap<>();
             groups.forEach((name, group) -> after.put(name, group.costs()));
             report.columns("group | nodes | CPU ms/s | leader | followers | relative to bare heartbeat | to idle JVM"

@@ -77,9 +77,7 @@ record StoreFailover(
             throws IOException, InterruptedException {
         report.begin(
                 title,
-                libraries.isEmpty()
-                        ? ""
-                        : "Build the other libraries first: `mvn -q -f benchmarks/other-libraries package`.",
+                OtherLibraries.preparation(libraries),
                 "Milliseconds from the signal until another instance leads. " + meaning);
         report.columns("program | level | instances | failure | trials | median | p99 | max"
                 + " | changed again within 0.5 s | failed | " + counted);

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -28,6 +27,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class ImportBench extends Measurement {
     private static final String MAIN = "dev.regente.cli.Main";
+    private static final String CLASS_PATH = System.getProperty("java.class.path");
     private static final List<String> STORES = List.of("max-atacado-sul", "atakadao-norte", "martins-1", "martins-2");
     private static final List<String> PAYMENTS = List.of("Pix", "Dinheiro", "Cartão de crédito", "Cartão de débito");
 
@@ -45,6 +45,9 @@ public final class ImportBench extends Measurement {
 
     private Path directory;
 
+    /** The costs of all runs, by the name of the program. */
+    private final Map<String, List<Cost>> costs = new LinkedHashMap<>();
+
     private record Cost(double seconds, double mebibytes) {}
 
     @Override
@@ -58,48 +61,41 @@ public final class ImportBench extends Measurement {
                         + " classes; the figures are medians for that whole process, without the server. Each import is of"
                         + " days on which the server has no sales yet.");
         directory = newDirectory();
-        String own = System.getProperty("java.class.path");
-        Map<String, String> builds = new LinkedHashMap<>(Map.of("", own));
+        Map<String, String> builds = new LinkedHashMap<>(Map.of("", CLASS_PATH));
         if (older != null) {
-            builds.put(", older release", older + File.separator + "*" + File.pathSeparator + own);
+            builds.put(", older release", older + File.separator + "*" + File.pathSeparator + CLASS_PATH);
         }
-        Map<String, List<Cost>> costs = new LinkedHashMap<>();
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 1)) {
             cluster.processes().startAll();
             cluster.awaitPrincipal();
             String server = "http://127.0.0.1:" + cluster.port(1);
-            run(own, MAIN, sales("login", "--servers", server, "--cpf", "45678901234", "--password-stdin"), "");
+            run(CLASS_PATH, MAIN, sales("login", "--servers", server, "--cpf", "45678901234", "--password-stdin"), "");
             int files = 0;
             for (int round = 0; round < rounds; round++) {
                 for (Map.Entry<String, String> build : builds.entrySet()) {
-                    String file = writeFile(files++).toString();
-                    Map<String, Cost> found = new LinkedHashMap<>();
-                    found.put(
-                            "FastCSV alone",
-                            run(own, MeasuredReader.Fields.class.getName(), List.of(file), lines + " lines"));
-                    found.put(
-                            "`import --dry-run`" + build.getKey(),
-                            run(
-                                    build.getValue(),
-                                    MAIN,
-                                    sales("import", file, "--dry-run"),
-                                    "\"sales\":" + lines + ","));
-                    found.put(
-                            "`import`" + build.getKey(),
-                            run(build.getValue(), MAIN, sales("import", file), "\"recorded\":" + lines + ","));
-                    found.forEach((name, cost) -> costs.computeIfAbsent(name, any -> new ArrayList<>())
-                            .add(cost));
+                    measureRound(writeFile(files++).toString(), build.getKey(), build.getValue());
                 }
             }
         }
         report.columns("program | processor time, s | most memory in RAM, MiB");
-        costs.forEach((name, all) ->
-                report.row("%s | %.2f | %.0f", name, median(all, Cost::seconds), median(all, Cost::mebibytes)));
+        costs.forEach((name, all) -> report.row(
+                "%s | %.2f | %.0f",
+                name,
+                median(all, Cost::seconds).seconds(),
+                median(all, Cost::mebibytes).mebibytes()));
         return true;
     }
 
-    private static double median(List<Cost> costs, ToDoubleFunction<Cost> figure) {
-        return costs.stream().mapToDouble(figure).sorted().toArray()[costs.size() / 2];
+    /** Runs each program once on this file, the imports with the jars of one build. */
+    private void measureRound(String file, String build, String jars) throws IOException, InterruptedException {
+        add("FastCSV alone", run(CLASS_PATH, MeasuredReader.Fields.class.getName(), List.of(file), lines + " lines"));
+        List<String> dryRun = sales("import", file, "--dry-run");
+        add("`import --dry-run`" + build, run(jars, MAIN, dryRun, "\"sales\":" + lines + ","));
+        add("`import`" + build, run(jars, MAIN, sales("import", file), "\"recorded\":" + lines + ","));
+    }
+
+    private void add(String program, Cost cost) {
+        costs.computeIfAbsent(program, any -> new ArrayList<>()).add(cost);
     }
 
     private List<String> sales(String... words) {
@@ -138,17 +134,9 @@ public final class ImportBench extends Measurement {
         Path cost = directory.resolve("cost");
         Path output = directory.resolve("output");
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command = Arguments.of(
-                java,
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xmx256m",
-                "-cp",
-                classPath,
-                MeasuredReader.class.getName(),
-                cost,
-                mainClass,
-                arguments);
+        List<String> jvm =
+                Arguments.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
+        List<String> command = Arguments.of(jvm, MeasuredReader.class.getName(), cost, mainClass, arguments);
         Process process = new ProcessBuilder(command)
                 .redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
                         .toFile())

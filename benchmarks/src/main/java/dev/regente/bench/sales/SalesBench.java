@@ -7,13 +7,10 @@ import dev.regente.bench.tool.Report;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -128,8 +125,8 @@ public final class SalesBench extends Measurement {
                         Load.run(count, sellers, warm, seconds),
                         etcd == null ? null : Load.run(count, etcd, warm, seconds)));
             }
-            double floor = median(turns, Turn::floor);
-            Load.Result sales = medianResult(turns.stream().map(Turn::sales));
+            double floor = median(turns, Turn::floor).floor();
+            Load.Result sales = median(turns, turn -> turn.sales().perSecond()).sales();
             String beside = etcd == null ? "- | - | - | - | -" : besideEtcd(turns);
             report.row("%d | %,.0f | %s | %s | %.3f", count, floor, sales.cells(), beside, sales.perSecond() / floor);
         }
@@ -137,21 +134,10 @@ public final class SalesBench extends Measurement {
 
     private static String besideEtcd(List<Turn> turns) {
         double[] ratios = turns.stream().mapToDouble(Turn::ratio).sorted().toArray();
-        String puts = medianResult(turns.stream().map(Turn::etcd)).cells();
-        double median = median(turns, Turn::ratio);
+        String puts = median(turns, turn -> turn.etcd().perSecond()).etcd().cells();
+        double median = median(turns, Turn::ratio).ratio();
         return String.format(
                 Locale.ROOT, "%s | %.2f | %.2f to %.2f", puts, median, ratios[0], ratios[ratios.length - 1]);
-    }
-
-    private static double median(List<Turn> turns, ToDoubleFunction<Turn> of) {
-        return turns.stream().mapToDouble(of).sorted().toArray()[turns.size() / 2];
-    }
-
-    /** Returns the result of the turn with the median rate. */
-    private static Load.Result medianResult(Stream<Load.Result> results) {
-        List<Load.Result> sorted = results.sorted(Comparator.comparingDouble(Load.Result::perSecond))
-                .toList();
-        return sorted.get(sorted.size() / 2);
     }
 
     private void imports(Report report, SalesCluster cluster) throws IOException, InterruptedException {

@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Model.CommandSpec;
@@ -67,7 +69,7 @@ public abstract class Measurement implements Callable<Integer> {
     }
 
     /** Throws if the value of an option is less than {@code least} or greater than {@code most}. */
-    protected static void between(String option, double value, double least, double most) {
+    public static void between(String option, double value, double least, double most) {
         if (!(value >= least && value <= most)) {
             throw new IllegalArgumentException(
                     option + " is " + plain(value) + ": give " + plain(least) + " to " + plain(most));
@@ -76,6 +78,14 @@ public abstract class Measurement implements Callable<Integer> {
 
     private static String plain(double value) {
         return value == Math.rint(value) ? Long.toString((long) value) : Double.toString(value);
+    }
+
+    /** Returns the result with the median figure; of an even number of results, the upper of the two in the middle. */
+    protected static <T> T median(List<T> results, ToDoubleFunction<T> figure) {
+        return results.stream()
+                .sorted(Comparator.comparingDouble(figure))
+                .toList()
+                .get(results.size() / 2);
     }
 
     /** Prints a warning about a failure that the table only counts. */

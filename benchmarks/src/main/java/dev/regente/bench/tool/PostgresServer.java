@@ -50,21 +50,9 @@ public final class PostgresServer implements AutoCloseable {
         if (initdb.waitFor() != 0) {
             throw new IOException("PostgreSQL: " + Files.readString(log).strip());
         }
-        server = new ProcessCluster(
-                directory,
-                1,
-                id -> List.of(
-                        "postgres",
-                        "-D",
-                        data.toString(),
-                        "-p",
-                        "" + port,
-                        "-h",
-                        "127.0.0.1",
-                        "-k",
-                        "",
-                        "-c",
-                        "lc_messages=C"));
+        List<String> command =
+                Arguments.of("postgres", "-D", data, "-p", port, "-h", "127.0.0.1", "-k", "", "-c", "lc_messages=C");
+        server = new ProcessCluster(directory, 1, id -> command);
         server.start(1);
         try (Connection first = connect("postgres");
                 Statement statement = first.createStatement()) {
