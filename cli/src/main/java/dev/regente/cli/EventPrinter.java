@@ -2,7 +2,6 @@ package dev.regente.cli;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionEvent.Kind;
-import dev.regente.election.kernel.NodeId;
 import dev.regente.election.observe.EventJson;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -34,8 +33,6 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     private int self;
     private EventJson json;
     private final PrintStream out;
-    private NodeId leader;
-    private long term;
 
     EventPrinter(int self, boolean json, PrintStream out) {
         this.self = self;
@@ -56,10 +53,6 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     public void accept(ElectionEvent event) {
         if (event.kind() == Kind.EXPLAIN && isRepeated(event)) {
             return;
-        }
-        if (event.kind() == Kind.LEADER) {
-            leader = event.node();
-            term = event.term();
         }
         out.println(json == null ? text(event) : json.line(event));
         out.flush();
@@ -82,9 +75,9 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         switch (event.kind()) {
             case LEADER ->
                 line.append(' ')
-                        .append(leader == null ? "none" : leader.toString())
+                        .append(event.node() == null ? "none" : event.node().toString())
                         .append(event.hearsay() ? " (by hearsay)" : "")
-                        .append(leader == null || term == 0 ? "" : " term " + term);
+                        .append(event.node() == null || event.term() == 0 ? "" : " term " + event.term());
             case ELECTED, REVOKED -> line.append(event.term() > 0 ? " token " + event.term() : "");
             case SUSPECT, TRUST -> line.append(' ').append(event.node());
             default -> {

@@ -6,7 +6,6 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -23,72 +22,53 @@ import picocli.CommandLine.ExitCode;
  */
 public final class Main {
 
-    /** A command: its name, its class, and a short description. */
-    record Command(String name, String className, String summary) {}
+    /** A command: the heading under which the usage lists it, its name, its class, and a short description. */
+    record Command(String heading, String name, String className, String summary) {}
 
-    /** Commands that the usage lists under one heading. */
-    private record Group(String heading, List<Command> commands) {}
+    private static final String ELECTION = "Leader election";
+    private static final String SALES = "The sales system";
+    private static final String COURSES = "Courses and research";
+    private static final String EXAMPLES = "Example servers";
+    private static final String HELP = "Help";
 
-    private static final List<Group> GROUPS = List.of(
-            new Group(
-                    "Leader election",
-                    List.of(
-                            new Command("run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
-                            new Command(
-                                    "node",
-                                    "dev.regente.cli.NodeCommand",
-                                    "a node of a leader election, without an application"),
-                            new Command("key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"))),
-            new Group(
-                    "The sales system",
-                    List.of(
-                            new Command(
-                                    "demo",
-                                    "dev.regente.cli.DemoCommand",
-                                    "a whole cluster on this machine, with failures"),
-                            new Command(
-                                    "server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),
-                            new Command(
-                                    "sales",
-                                    "dev.regente.sales.client.SalesCommand",
-                                    "the sales client: sales, imports, reports"))),
-            new Group(
-                    "Courses and research",
-                    List.of(
-                            new Command("sim", "dev.regente.cli.SimulatorCommand", "the simulator and its playground"),
-                            new Command(
-                                    "lab",
-                                    "dev.regente.labs.LabCommand",
-                                    "assignments for courses, which grade themselves"),
-                            new Command(
-                                    "bench",
-                                    "dev.regente.bench.BenchCommand",
-                                    "failover times and costs of real processes"))),
-            new Group(
-                    "Example servers",
-                    List.of(
-                            new Command(
-                                    "atm",
-                                    "dev.regente.examples.atm.AtmCommand",
-                                    "a cash machine: an example of fencing"),
-                            new Command(
-                                    "mail",
-                                    "dev.regente.examples.mail.MailCommand",
-                                    "e-mail: an example of a single active worker"),
-                            new Command(
-                                    "clinic",
-                                    "dev.regente.examples.clinic.ClinicCommand",
-                                    "appointments: an example of degraded mode"))),
-            new Group(
-                    "Help",
-                    List.of(
-                            new Command("manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
-                            new Command(
-                                    "completion",
-                                    "dev.regente.cli.CompletionCommand",
-                                    "lets the shell complete commands and options"))));
-
-    static final List<Command> COMMANDS = commands();
+    static final List<Command> COMMANDS = List.of(
+            new Command(ELECTION, "run", "dev.regente.cli.RunCommand", "runs any program on the leader only"),
+            new Command(
+                    ELECTION,
+                    "node",
+                    "dev.regente.cli.NodeCommand",
+                    "a node of a leader election, without an application"),
+            new Command(ELECTION, "key", "dev.regente.cli.KeyCommand", "creates the key that nodes share"),
+            new Command(SALES, "demo", "dev.regente.cli.DemoCommand", "a whole cluster on this machine, with failures"),
+            new Command(SALES, "server", "dev.regente.sales.server.ServerCommand", "a node of the sales server"),
+            new Command(
+                    SALES,
+                    "sales",
+                    "dev.regente.sales.client.SalesCommand",
+                    "the sales client: sales, imports, reports"),
+            new Command(COURSES, "sim", "dev.regente.cli.SimulatorCommand", "the simulator and its playground"),
+            new Command(
+                    COURSES, "lab", "dev.regente.labs.LabCommand", "assignments for courses, which grade themselves"),
+            new Command(
+                    COURSES, "bench", "dev.regente.bench.BenchCommand", "failover times and costs of real processes"),
+            new Command(
+                    EXAMPLES, "atm", "dev.regente.examples.atm.AtmCommand", "a cash machine: an example of fencing"),
+            new Command(
+                    EXAMPLES,
+                    "mail",
+                    "dev.regente.examples.mail.MailCommand",
+                    "e-mail: an example of a single active worker"),
+            new Command(
+                    EXAMPLES,
+                    "clinic",
+                    "dev.regente.examples.clinic.ClinicCommand",
+                    "appointments: an example of degraded mode"),
+            new Command(HELP, "manual", "dev.regente.cli.ManualCommand", "shows the manual in a browser"),
+            new Command(
+                    HELP,
+                    "completion",
+                    "dev.regente.cli.CompletionCommand",
+                    "lets the shell complete commands and options"));
 
     /** The commands that run a server, some of them with more arguments. */
     private static final Set<String> SERVERS = Set.of("node", "server", "atm", "mail", "clinic");
@@ -100,14 +80,6 @@ public final class Main {
     private static final String ADDRESS_CACHE_SECONDS = "sun.net.inetaddr.ttl";
 
     private Main() {}
-
-    private static List<Command> commands() {
-        List<Command> all = new ArrayList<>();
-        for (Group group : GROUPS) { // a stream would delay every start
-            all.addAll(group.commands());
-        }
-        return List.copyOf(all);
-    }
 
     /** Runs the command and ends the process with its exit code. */
     public static void main(String[] args) {
@@ -335,12 +307,14 @@ public final class Main {
                   regente demo                                    kill the leader, lose no sale
                   regente sim playground --out playground.html    elections in your browser
                 """);
-        for (Group group : GROUPS) {
-            text.append('\n').append(group.heading()).append(":\n");
-            for (Command command : group.commands()) {
-                text.append(String.format("  %-10s %s", command.name(), command.summary()))
-                        .append('\n');
+        String heading = "";
+        for (Command command : COMMANDS) {
+            if (!command.heading().equals(heading)) {
+                heading = command.heading();
+                text.append('\n').append(heading).append(":\n");
             }
+            text.append(String.format("  %-10s %s", command.name(), command.summary()))
+                    .append('\n');
         }
         return text.append("\nregente COMMAND --help lists the options of a command, regente --version the version.\n")
                 .toString();

@@ -14,16 +14,7 @@ import picocli.CommandLine.TypeConversionException;
  * Runs commands from an input, one per line: {@code hand-off}, {@code hand-off 2}, {@code step-down 10s}. Their results
  * appear among the events of the node.
  */
-final class NodeConsole {
-    private final Election election;
-    private final BufferedReader in;
-    private final PrintStream errors;
-
-    NodeConsole(Election election, Reader in, PrintStream errors) {
-        this.election = election;
-        this.in = new BufferedReader(in);
-        this.errors = errors;
-    }
+record NodeConsole(Election election, Reader in, PrintStream errors) {
 
     /** Starts a daemon thread that reads until the input or the process ends. */
     void start() {
@@ -31,8 +22,9 @@ final class NodeConsole {
     }
 
     void readAll() {
+        BufferedReader lines = new BufferedReader(in);
         try {
-            for (String line = in.readLine(); line != null; line = in.readLine()) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (!line.isBlank()) {
                     run(line.strip());
                 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
@@ -77,6 +77,9 @@ public final class RunCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "PROGRAM", description = "After --: the program and its arguments.")
     List<String> program;
 
+    /** Why the node has given up; null while it has not. */
+    private volatile String haltReason;
+
     /** A program needs time to end, which is part of the lease. */
     static final class LongLease implements IModelTransformer {
         @Override
@@ -108,7 +111,6 @@ public final class RunCommand implements Callable<Integer> {
         }
         ProgramProcesses.Tools tools = ProgramProcesses.Tools.find();
         LedProcess led = new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::queue);
-        String[] halted = new String[1];
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
@@ -119,7 +121,7 @@ public final class RunCommand implements Callable<Integer> {
                     .onElected(lead -> elected.release())
                     .listener(event -> {
                         if (event.kind() == ElectionEvent.Kind.HALTED) {
-                            halted[0] = event.reason();
+                            haltReason = event.reason();
                             led.close();
                         } else if (event.kind() == ElectionEvent.Kind.HAND_OFF_WANTED) {
                             led.setTransferWanted(true);
@@ -142,22 +144,25 @@ public final class RunCommand implements Callable<Integer> {
             return ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE;
         }
         // closing releases the lead: another node may start the program once this one's has ended
-        CountDownLatch ended = new CountDownLatch(1);
-        Thread atExit = new Thread(() -> end(led, ended), "regente-close");
-        Runtime.getRuntime().addShutdownHook(atExit);
+        CompletableFuture<Void> ended = new CompletableFuture<>();
+        Runnable atExit = () -> {
+            led.close();
+            ended.join();
+        };
+        Runtime.getRuntime().addShutdownHook(new Thread(atExit, "regente-close"));
         try (election) {
-            return runWhileLeading(election, elected, led, halted);
+            return runWhileLeading(election, elected, led);
         } catch (IOException e) {
             queue("cannot start " + program.get(0) + ": " + e.getMessage());
             return ExitCode.SOFTWARE;
         } finally {
             LogQueue.SHARED.flush();
-            ended.countDown();
+            ended.complete(null);
         }
     }
 
     /** Returns the status with which this process ends. */
-    private int runWhileLeading(Election election, Semaphore elected, LedProcess led, String[] halted)
+    private int runWhileLeading(Election election, Semaphore elected, LedProcess led)
             throws IOException, InterruptedException {
         while (!led.isClosed()) {
             if (led.isTransferWanted()) {
@@ -179,8 +184,8 @@ public final class RunCommand implements Callable<Integer> {
                 return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
             }
         }
-        if (halted[0] != null) {
-            queue(halted[0]);
+        if (haltReason != null) {
+            queue(haltReason);
         }
         return ExitCode.SOFTWARE;
     }
@@ -189,15 +194,6 @@ public final class RunCommand implements Callable<Integer> {
     static Duration leaseLeft(Election election) throws InterruptedException {
         election.awaitLeader(BETWEEN_TOKENS);
         return election.lead().map(Lead::remaining).orElse(Duration.ZERO);
-    }
-
-    private static void end(LedProcess led, CountDownLatch ended) {
-        led.close();
-        try {
-            ended.await();
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     /** Once the node runs, nothing may wait for the standard error: perhaps nobody reads it. */

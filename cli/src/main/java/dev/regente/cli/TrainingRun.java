@@ -1,6 +1,7 @@
 package dev.regente.cli;
 
 import dev.regente.election.ElectionControl;
+import dev.regente.election.loop.Waits;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -75,8 +76,7 @@ final class TrainingRun {
 
     /** Runs a command on a daemon thread. */
     private static Thread start(String... command) {
-        Thread thread = new Thread(() -> Main.run(command, NULL_OUTPUT, NULL_OUTPUT), command[0]);
-        thread.setDaemon(true);
+        Thread thread = Waits.daemon(command[0], () -> Main.run(command, NULL_OUTPUT, NULL_OUTPUT));
         thread.start();
         return thread;
     }
