@@ -22,14 +22,14 @@ final class AtmDemo {
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
         LocalCluster cluster = lesson.cluster();
-        lesson.showStep(lesson.text("demo.start"));
+        lesson.showStep("demo.start");
         int old = cluster.coordinator();
         lesson.show(lesson.text("demo.node", old));
         try (ClusterClient client = lesson.client();
                 LineConnection paused = lesson.connect(old);
                 LineConnection control = lesson.connect(old)) {
             Line login = paused.call("LOGIN", ACCOUNT, PASSWORD);
-            lesson.showStep(lesson.text("demo.pause", old));
+            lesson.showStep("demo.pause", old);
             boolean stops = ProcessCluster.canPause(); // where processes cannot be paused, the node's network is cut
             control.call("CONGELAR", String.valueOf(PATIENCE.toMillis()), stops ? "" : "rede");
             paused.send(Line.of("SAQUE", "saque-1", "100,00").bytes());
@@ -38,12 +38,12 @@ final class AtmDemo {
                 cluster.processes().pause(old);
                 lesson.show(lesson.text("demo.paused", old));
             }
-            lesson.showStep(lesson.text("demo.election"));
+            lesson.showStep("demo.election");
             boolean elected = lesson.awaitLine("n[^" + old + "] " + lesson.text("log.elected", ""));
             client.login("LOGIN", ACCOUNT, PASSWORD);
             Line second = client.call("SAQUE", "saque-2", "950,00");
             lesson.show(second);
-            lesson.showStep(lesson.text("demo.resume", old));
+            lesson.showStep("demo.resume", old);
             if (stops) {
                 cluster.processes().resume(old);
                 lesson.show(lesson.text("demo.resumed", old));
@@ -52,17 +52,17 @@ final class AtmDemo {
             Line late = paused.receive();
             lesson.show(lesson.text("demo.reply", old, late));
             boolean refused = lesson.awaitLine(lesson.text("log.refused", ""));
-            lesson.showStep(lesson.text("demo.repeat"));
+            lesson.showStep("demo.repeat");
             Line repeated = client.call("SAQUE", "saque-1", "100,00");
             lesson.show(repeated);
             Line balance = client.call("SALDO");
             lesson.show(lesson.text("demo.balance", balance));
-            lesson.check(lesson.text("demo.check.login"), login.isOk());
-            lesson.check(lesson.text("demo.check.paused"), looked);
-            lesson.check(lesson.text("demo.check.served"), elected && second.isOk());
-            lesson.check(lesson.text("demo.check.refused"), refused && !late.isOk());
-            lesson.check(lesson.text("demo.check.repeated"), repeated.isError("403") || repeated.isError("402"));
-            lesson.check(lesson.text("demo.check.balance"), balance.equals(Line.ok("50,00")));
+            lesson.check("demo.check.login", login.isOk());
+            lesson.check("demo.check.paused", looked);
+            lesson.check("demo.check.served", elected && second.isOk());
+            lesson.check("demo.check.refused", refused && !late.isOk());
+            lesson.check("demo.check.repeated", repeated.isError("403") || repeated.isError("402"));
+            lesson.check("demo.check.balance", balance.equals(Line.ok("50,00")));
         }
     }
 }

@@ -15,7 +15,7 @@ final class ClinicDemo {
     private ClinicDemo() {}
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
-        lesson.showStep(lesson.text("demo.start"));
+        lesson.showStep("demo.start");
         LocalCluster cluster = lesson.cluster();
         try (ClusterClient client = lesson.client()) {
             Line specialty = client.call("LISTA").lines(1).get(0);
@@ -29,13 +29,13 @@ final class ClinicDemo {
             }
             lesson.show(password);
             int first = cluster.coordinator();
-            lesson.showStep(lesson.text("demo.kill"));
+            lesson.showStep("demo.kill");
             lesson.kill(first);
             int second = cluster.coordinator();
             client.login("LOGIN", CPF, PASSWORD);
             Line found = client.call("BUSCA", CPF);
             lesson.show(found);
-            lesson.showStep(lesson.text("demo.minority"));
+            lesson.showStep("demo.minority");
             lesson.kill(second);
             int last = 6 - first - second;
             try (LineConnection alone = lesson.connect(last)) {
@@ -46,18 +46,15 @@ final class ClinicDemo {
                 lesson.show(degraded);
                 Line cancel = alone.call("CANCEL", CPF);
                 lesson.show(cancel);
-                lesson.showStep(lesson.text("demo.return"));
+                lesson.showStep("demo.return");
                 cluster.start(first);
                 Line cancelled = client.call("CANCEL", CPF);
                 lesson.show(cancelled);
-                lesson.check(lesson.text("demo.check.booked"), booked.verb().equals("OK-300"));
-                lesson.check(lesson.text("demo.check.known"), found.slice(1, 8).equals(booked.from(1)));
-                lesson.check(
-                        lesson.text("demo.check.read"),
-                        degraded.slice(1, 8).equals(booked.from(1)) && degraded.size() == 9);
-                lesson.check(lesson.text("demo.check.unchanged"), cancel.isError("503"));
-                lesson.check(
-                        lesson.text("demo.check.cancelled"), cancelled.verb().equals("OK-301"));
+                lesson.check("demo.check.booked", booked.verb().equals("OK-300"));
+                lesson.check("demo.check.known", found.slice(1, 8).equals(booked.from(1)));
+                lesson.check("demo.check.read", degraded.slice(1, 8).equals(booked.from(1)) && degraded.size() == 9);
+                lesson.check("demo.check.unchanged", cancel.isError("503"));
+                lesson.check("demo.check.cancelled", cancelled.verb().equals("OK-301"));
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.regente.examples.mail;
 
-import dev.regente.examples.kit.demo.CommandRunner;
+import dev.regente.examples.kit.demo.LessonCommand;
 import picocli.CommandLine.Command;
 
 /** {@code regente mail}: the commands of the mail server example. */
@@ -8,14 +8,5 @@ import picocli.CommandLine.Command;
         name = "mail",
         mixinStandardHelpOptions = true,
         description = "E-mail on several nodes; its lesson is a single active worker with redelivery.",
-        subcommands = {MailServerCommand.class, MailClientCommand.class})
-public final class MailCommand {
-    /** Runs the lesson on redelivery. */
-    @Command(
-            name = "demo",
-            mixinStandardHelpOptions = true,
-            description = "Runs a walk-through on three processes; the same as server --demo.")
-    int demo() {
-        return CommandRunner.run(new MailServerCommand(), "--demo");
-    }
-}
+        subcommands = {MailServerCommand.class, MailClientCommand.class, LessonCommand.class})
+public final class MailCommand {}

@@ -14,19 +14,19 @@ final class MailDemo {
 
     static void run(Lesson lesson) throws IOException, InterruptedException {
         try (ClusterClient client = lesson.client()) {
-            lesson.showStep(lesson.text("demo.start"));
+            lesson.showStep("demo.start");
             client.call("CADASTRO", "Ana Primeira", "ana", PASSWORD);
             client.call("CADASTRO", "Bia Segunda", "bia", PASSWORD);
             client.login("LOGIN", "ana", PASSWORD);
             lesson.show(client.call("ENVIAR", "m1", "bia", "Um", "Corpo um"));
             lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
-            lesson.showStep(lesson.text("demo.kill"));
+            lesson.showStep("demo.kill");
             client.login("LOGIN", "bia", PASSWORD);
             Line first = client.call("RECEBER");
             lesson.show(first);
             int old = lesson.cluster().coordinator();
             lesson.kill(old);
-            lesson.showStep(lesson.text("demo.redeliver"));
+            lesson.showStep("demo.redeliver");
             Line second = client.call("RECEBER");
             lesson.show(second);
             Line confirmed = client.call(
@@ -35,15 +35,14 @@ final class MailDemo {
             lesson.show(confirmed);
             Line after = client.call("RECEBER");
             lesson.show(after);
-            lesson.showStep(lesson.text("demo.repeat"));
+            lesson.showStep("demo.repeat");
             client.login("LOGIN", "ana", PASSWORD);
             lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
             List<Line> sent = client.call("ENVIADOS").lines(1);
-            lesson.check(lesson.text("demo.check.same"), first.size() == 4 && first.equals(second));
-            lesson.check(
-                    lesson.text("demo.check.confirmed"), confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
-            lesson.check(lesson.text("demo.check.once"), sent.size() == 2);
-            lesson.check(lesson.text("demo.check.other"), lesson.cluster().coordinator() != old);
+            lesson.check("demo.check.same", first.size() == 4 && first.equals(second));
+            lesson.check("demo.check.confirmed", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
+            lesson.check("demo.check.once", sent.size() == 2);
+            lesson.check("demo.check.other", lesson.cluster().coordinator() != old);
         }
     }
 }

@@ -65,10 +65,10 @@ public final class Lesson implements AutoCloseable {
         return texts.textAsPrinted(name, values);
     }
 
-    /** Prints the heading of the next step. */
-    public synchronized void showStep(String text) {
+    /** Prints the sentence of this name as the heading of the next step. */
+    public synchronized void showStep(String name, Object... values) {
         out.println();
-        out.println("== " + text);
+        out.println("== " + text(name, values));
     }
 
     /** Prints a result. */
@@ -76,15 +76,15 @@ public final class Lesson implements AutoCloseable {
         out.println("   " + text);
     }
 
-    /** Prints whether a check passed. */
-    public synchronized void check(String what, boolean passed) {
-        show((passed ? "[ok]" : text("lesson.failed")) + " " + what);
+    /** Prints whether the check with the sentence of this name passed. */
+    public synchronized void check(String name, boolean passed) {
+        show((passed ? "[ok]" : text("lesson.failed")) + " " + text(name));
         allPassed &= passed;
     }
 
     /** Prints and returns whether all checks passed. */
     synchronized boolean showConclusion() {
-        showStep(text(allPassed ? "lesson.held" : "lesson.broken"));
+        showStep(allPassed ? "lesson.held" : "lesson.broken");
         return allPassed;
     }
 

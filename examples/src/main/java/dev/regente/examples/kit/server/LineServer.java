@@ -31,8 +31,6 @@ import javax.net.ssl.SSLSocketFactory;
  * maximum number of connections is reached, the server closes the connection that has been idle longest without a login.
  */
 public final class LineServer implements AutoCloseable {
-    /** The beginning of the line in a Portuguese log that says that the server accepts clients. */
-    public static final String READY = new Messages("pt", LineServer.class).text("log.ready", "");
 
     private static final int BACKLOG = 512;
     private static final long RETRY_NANOS = Duration.ofMillis(500).toNanos();
@@ -82,7 +80,7 @@ public final class LineServer implements AutoCloseable {
         }
         if (tls.isEmpty() && !resolved.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException(
-                    "passwords travel in clear text only on this machine: use an address such" + " as 127.0.0.1, not "
+                    "passwords travel in clear text only on this machine: use an address such as 127.0.0.1, not "
                             + address.host() + ", or give a certificate with --tls");
         }
         timer.setRemoveOnCancelPolicy(true);
