@@ -3,29 +3,18 @@ package dev.regente.support;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import javax.net.ssl.HttpsURLConnection;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * The installed {@code kube-apiserver} with its etcd, on free loopback ports, with RBAC. There is no kubelet and no controller: objects are
@@ -146,9 +135,8 @@ public final class KubeApiServer implements AutoCloseable {
                         + " --token-auth-file=tokens.csv --service-account-issuer=https://127.0.0.1"
                         + " --service-account-key-file=ca.crt --service-account-signing-key-file=ca.key"
                         + " --disable-admission-plugins=ServiceAccount");
-        SSLSocketFactory tls = trustingOwnAuthority();
         long begin = System.nanoTime();
-        while (!answers("/readyz", tls) || !answers("/api/v1/namespaces/default", tls)) {
+        while (!isReady()) {
             if (server.waitFor(200, TimeUnit.MILLISECONDS) || System.nanoTime() - begin > START_LIMIT_NANOS) {
                 close();
                 throw new IOException(
@@ -157,30 +145,12 @@ public final class KubeApiServer implements AutoCloseable {
         }
     }
 
-    private SSLSocketFactory trustingOwnAuthority() throws IOException {
-        try (InputStream in = Files.newInputStream(directory.resolve("ca.crt"))) {
-            KeyStore trusted = KeyStore.getInstance("PKCS12");
-            trusted.load(null, null);
-            trusted.setCertificateEntry(
-                    "own", CertificateFactory.getInstance("X.509").generateCertificate(in));
-            TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-            trust.init(trusted);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context.getSocketFactory();
-        } catch (GeneralSecurityException e) {
-            throw new IOException(e);
-        }
-    }
-
-    private boolean answers(String path, SSLSocketFactory tls) {
+    /** The server creates the namespace {@code default} by itself, which may be after it reports that it is ready. */
+    private boolean isReady() throws InterruptedException {
         try {
-            HttpsURLConnection http = (HttpsURLConnection)
-                    URI.create("https://127.0.0.1:" + port() + path).toURL().openConnection(Proxy.NO_PROXY);
-            http.setSSLSocketFactory(tls);
-            http.setReadTimeout(30_000);
-            http.setRequestProperty("Authorization", "Bearer " + adminToken);
-            return http.getResponseCode() == HttpURLConnection.HTTP_OK;
+            kubectl("get", "--request-timeout=30s", "--raw", "/readyz");
+            kubectl("get", "--request-timeout=30s", "--raw", "/api/v1/namespaces/default");
+            return true;
         } catch (IOException e) {
             return false;
         }
