@@ -11,16 +11,10 @@ import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.dhatim.fastexcel.reader.ReadingOptions;
 
 /** The content of a file, which is read several times: a file on the user's machine, or an upload. */
-public final class FileContent {
-    /** Null for content in memory. */
-    private final Path path;
-
-    private final byte[] bytes;
+public abstract class FileContent {
     private final Limits limits;
 
-    private FileContent(Path path, byte[] bytes, Limits limits) {
-        this.path = path;
-        this.bytes = bytes;
+    private FileContent(Limits limits) {
         this.limits = limits;
     }
 
@@ -32,26 +26,50 @@ public final class FileContent {
         if (!Files.isRegularFile(path)) {
             throw new UnusableFile("file-pipe");
         }
-        return new FileContent(path, null, Limits.ofOwnFile());
+        return new FileContent(Limits.ofOwnFile()) {
+            @Override
+            InputStream open() throws IOException {
+                return Files.newInputStream(path);
+            }
+
+            @Override
+            SeekableByteChannel openChannel() throws IOException {
+                return Files.newByteChannel(path);
+            }
+
+            @Override
+            ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
+                return new ReadableWorkbook(path.toFile(), options);
+            }
+        };
     }
 
     /** Returns content in memory. */
     public static FileContent of(byte[] bytes, Limits limits) {
-        return new FileContent(null, bytes, limits);
+        return new FileContent(limits) {
+            @Override
+            InputStream open() {
+                return new ByteArrayInputStream(bytes);
+            }
+
+            @Override
+            SeekableByteChannel openChannel() {
+                return new SeekableInMemoryByteChannel(bytes);
+            }
+
+            @Override
+            ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
+                return new ReadableWorkbook(open(), options);
+            }
+        };
     }
 
-    InputStream open() throws IOException {
-        return path == null ? new ByteArrayInputStream(bytes) : Files.newInputStream(path);
-    }
+    abstract InputStream open() throws IOException;
 
-    SeekableByteChannel openChannel() throws IOException {
-        return path == null ? new SeekableInMemoryByteChannel(bytes) : Files.newByteChannel(path);
-    }
+    abstract SeekableByteChannel openChannel() throws IOException;
 
     /** Call this only after {@link WorkbookCheck}: the library allocates whatever a workbook asks for. */
-    ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException {
-        return path == null ? new ReadableWorkbook(open(), options) : new ReadableWorkbook(path.toFile(), options);
-    }
+    abstract ReadableWorkbook openWorkbook(ReadingOptions options) throws IOException;
 
     public Limits limits() {
         return limits;

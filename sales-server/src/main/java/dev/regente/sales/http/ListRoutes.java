@@ -54,12 +54,12 @@ final class ListRoutes {
     CompletionStage<Reply> csv(Exchange exchange) {
         Query query = Query.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
         SaleFilter filter = filter(query);
-        boolean spreadsheet = !query.either("for", "programs", "spreadsheet").orElse(true);
+        SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
         CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
         if (!exports.tryAcquire()) {
             throw Problem.retryLater(429, "busy", 5, "two exports run already; try again when one is done");
         }
-        return visible.thenCompose(sales -> new SalesCsv(exchange, database, spreadsheet, threads).write(sales))
+        return visible.thenCompose(sales -> SalesCsv.write(exchange, database, sales, form, threads))
                 .whenComplete((any, failure) -> exports.release())
                 .thenApply(written -> null);
     }

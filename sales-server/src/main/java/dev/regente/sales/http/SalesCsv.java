@@ -29,15 +29,41 @@ final class SalesCsv {
             "id,date,store,store_name,chain_name,seller,seller_name,amount,product,note,voided,void_reason";
     private static final String LATER_COLUMNS = ",payment,customer,original";
 
-    /** Spreadsheets need the byte order mark to read accents. */
-    private static final String SPREADSHEET_COLUMNS =
-            "\uFEFFid;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo";
+    /** The format of the file. */
+    enum Form {
+        /** For programs: commas and decimal points. */
+        PROGRAMS(",", "", COLUMNS, LATER_COLUMNS),
+        /** For spreadsheets with decimal commas, as in Portuguese; they need a byte order mark to read accents. */
+        SPREADSHEET(
+                ";",
+                "\uFEFF",
+                "id;data;loja;nome_da_loja;rede;vendedor;nome_do_vendedor;valor;produto;observação;cancelada;motivo",
+                ";pagamento;cliente;original");
 
-    private static final String LATER_SPREADSHEET_COLUMNS = ";pagamento;cliente;original";
+        private final String separator;
+        private final String byteOrderMark;
+        private final String columns;
+        private final String laterColumns;
+
+        Form(String separator, String byteOrderMark, String columns, String laterColumns) {
+            this.separator = separator;
+            this.byteOrderMark = byteOrderMark;
+            this.columns = columns;
+            this.laterColumns = laterColumns;
+        }
+
+        static Form parse(String name) {
+            return switch (name) {
+                case "programs" -> PROGRAMS;
+                case "spreadsheet" -> SPREADSHEET;
+                default -> throw Problem.of(400, "bad-for", "the parameter for is programs or spreadsheet");
+            };
+        }
+    }
 
     private final Exchange exchange;
     private final SalesData data;
-    private final boolean spreadsheet;
+    private final Form form;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
     /** Whether to add the columns that version 0.1 did not have: not while all are empty, for its clients' sake. */
@@ -48,30 +74,30 @@ final class SalesCsv {
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
 
-    /**
-     * @param spreadsheet true for semicolons, decimal commas and Portuguese headings; false for programs: commas and decimal points
-     * @param threads runs the database reads
-     */
-    SalesCsv(Exchange exchange, SalesData data, boolean spreadsheet, Executor threads) {
+    private SalesCsv(Exchange exchange, SalesData data, Form form, Executor threads) {
         this.exchange = exchange;
         this.data = data;
-        this.spreadsheet = spreadsheet;
+        this.form = form;
         this.threads = threads;
     }
 
     /**
      * Sends all matching sales. If something fails midway, it aborts the connection, so that the client does not take a
      * partial file for a complete one.
+     *
+     * @param threads runs the database reads
      */
-    CompletableFuture<Void> write(SaleFilter filter) {
+    static CompletableFuture<Void> write(
+            Exchange exchange, SalesData data, SaleFilter filter, Form form, Executor threads) {
         exchange.header("Content-Disposition", "attachment; filename=sales.csv").begin(200, "text/csv; charset=utf-8");
+        SalesCsv csv = new SalesCsv(exchange, data, form, threads);
         if (exchange.isHead()) {
             exchange.write(true, new byte[0]);
-            done.complete(null);
+            csv.done.complete(null);
         } else {
-            writePage(filter, true);
+            csv.writePage(filter, true);
         }
-        return done;
+        return csv.done;
     }
 
     private void writePage(SaleFilter filter, boolean first) {
@@ -105,8 +131,7 @@ final class SalesCsv {
 
     private String header(SalesView view) {
         laterColumns = view.layout() > CommandCodec.VERSION;
-        String later = spreadsheet ? LATER_SPREADSHEET_COLUMNS : LATER_COLUMNS;
-        return (spreadsheet ? SPREADSHEET_COLUMNS : COLUMNS) + (laterColumns ? later : "") + "\r\n";
+        return form.byteOrderMark + form.columns + (laterColumns ? form.laterColumns : "") + "\r\n";
     }
 
     private void appendRow(StringBuilder text, Sale sale, SalesView view) {
@@ -132,20 +157,19 @@ final class SalesCsv {
                     sale.details().customer(),
                     sale.details().original()));
         }
-        String separator = spreadsheet ? ";" : ",";
         for (int i = 0; i < fields.size(); i++) {
-            text.append(i == 0 ? "" : separator)
+            text.append(i == 0 ? "" : form.separator)
                     .append(i == AMOUNT_COLUMN ? amount(fields.get(i)) : field(fields.get(i)));
         }
         text.append("\r\n");
     }
 
     private String field(String text) {
-        return spreadsheet ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
+        return form == Form.SPREADSHEET ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
     }
 
     /** Formats an amount. It is never escaped: a negative one is no formula. */
     private String amount(String amount) {
-        return spreadsheet ? amount.replace('.', ',') : amount;
+        return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
     }
 }
