@@ -15,12 +15,14 @@ import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 /** One job on two nodes, of which one has the jar of release 0.4.0 and the other this build. */
+@ExtendWith(HeartbeatThreads.class)
 class ReleasedJobIT {
     private static final Duration NEVER = Duration.ofHours(1);
 

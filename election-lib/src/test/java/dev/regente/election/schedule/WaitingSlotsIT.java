@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whatever keeps the slots of an exactly-once job from running is reported, and only while it lasts. */
+@ExtendWith(HeartbeatThreads.class)
 class WaitingSlotsIT implements JobListener {
     private final JobCluster time = new JobCluster(Duration.ofSeconds(10));
     private final List<String> heard = new ArrayList<>();
