@@ -237,18 +237,18 @@ class GradeCommandIT {
                 SOLUTION.replace("sent = true;", "sent = true; System.out.println(\"meu número: \" + own);"));
         assertThat(run("test", project.toString(), "--test", "2", "--lang", "pt"))
                 .isZero();
-        assertThat(out.toString()).containsPattern("Ring, linha \\d+, imprime");
+        assertThat(out.toString()).containsPattern("Ring, linha \\d+, escreve no console");
         assertThat(run("test", project.toString(), "--test", "2", "--seed", "8"))
                 .isZero();
         assertThat(out.toString()).containsPattern("started.*prints, text=meu número: \\d");
         assertThat(trace(project.resolve("test-2-seed-8.html"))).contains("meu número: ");
-        assertThat(out.toString()).doesNotContain("Aviso: salvar");
+        assertThat(out.toString()).doesNotContain("Aviso: ao salvar");
         Files.writeString(
                 project.resolve("src/main/java/Ring.java"),
                 SOLUTION.replace("with(\"sent\", sent)", "with(\"sent\", false)"));
         assertThat(run("test", project.toString(), "--test", "2", "--lang", "pt"))
                 .isZero();
-        assertThat(out.toString()).contains("o seu estado perde sent.");
+        assertThat(out.toString()).contains("Aviso: ao salvar e restaurar o estado, perde-se sent.");
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
         assertThat(err.toString()).contains("is no project that regente lab new made");
