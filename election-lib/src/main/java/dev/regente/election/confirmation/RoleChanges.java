@@ -235,7 +235,8 @@ final class RoleChanges implements Nominator.Confirmation {
         if (!node.votes()) {
             return;
         }
-        if (node.roster().member(from).role() != Roster.Role.VOTER) {
+        // the successor that a resigning leader names may be no member in this node's configuration
+        if (!node.roster().contains(from) || node.roster().member(from).role() != Roster.Role.VOTER) {
             node.explain("refused-vote", "from", from, "reason", "may-not-lead");
             return;
         }

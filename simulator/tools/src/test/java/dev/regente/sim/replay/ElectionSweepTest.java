@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -74,7 +75,16 @@ class ElectionSweepTest {
         checkSeeds(seed -> ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed));
     }
 
-    /** Otherwise the test above would prove nothing. */
+    /** In these runs a leader resigns in favour of a node that a voter does not have among its members. */
+    @ParameterizedTest
+    @CsvSource({"BULLY, tokens, 4, 5389", "BULLY, leased, 5, 3193", "RING, leased, 4, 5849"})
+    void successorThatIsNoMemberGetsNoVote(Nomination algorithm, String safety, int nodes, long seed) {
+        Scenario scenario = ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed);
+        assertThat(GeneratedRun.check(new ElectionSystem(), scenario).violations())
+                .isEmpty();
+    }
+
+    /** Otherwise the sweep with other members would prove nothing. */
     @Test
     void lastWantedMembersVoteInTheEnd() {
         // in run 28 the greeting of the new node is lost
