@@ -105,16 +105,8 @@ class ReplaceIT {
         Election third = start(3);
         awaitVoters(List.of(first, second, third));
         stop(1);
-        Path original = directory.resolve("n1");
-        Path copy = directory.resolve("copy");
-        Files.createDirectory(copy);
-        try (Stream<Path> files = Files.list(original)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
-            }
-        }
-        Files.move(original, directory.resolve("original"));
-        Files.move(copy, original);
+        copyFirstNode();
+        restoreFirstNode();
         stop(2);
         Election again = start(1);
         await(() -> mute(again).contains("waits for the records of [n2]"), again::explain);
@@ -122,6 +114,38 @@ class ReplaceIT {
         Election secondAgain = start(2);
         await(() -> mute(again).isEmpty(), again::explain);
         awaitVoters(List.of(again, secondAgain, third));
+    }
+
+    /** The copy is made after the installation, before the cluster forms. So it has no vote, but the node has voted since. */
+    @Test
+    void copyFromBeforeTheFirstVoteWaitsForAllOthers() throws Exception {
+        start(1);
+        stop(1);
+        copyFirstNode();
+        Election second = start(2);
+        awaitVoters(List.of(start(1), second));
+        Election third = start(3);
+        await(() -> mute(third).isEmpty(), third::explain);
+        stop(1);
+        stop(3);
+        restoreFirstNode();
+        Election again = start(1);
+        await(() -> mute(again).contains("waits for the records of [n3]"), again::explain);
+        awaitVoters(List.of(again, second, start(3)));
+    }
+
+    private void copyFirstNode() throws IOException {
+        Path copy = Files.createDirectory(directory.resolve("copy"));
+        try (Stream<Path> files = Files.list(directory.resolve("n1"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, copy.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+    }
+
+    private void restoreFirstNode() throws IOException {
+        Files.move(directory.resolve("n1"), directory.resolve("original"));
+        Files.move(directory.resolve("copy"), directory.resolve("n1"));
     }
 
     @Test

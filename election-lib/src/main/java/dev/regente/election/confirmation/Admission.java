@@ -247,9 +247,15 @@ final class Admission {
             if (canFormCluster) {
                 alsoNew.forEach(each -> founders.put(each, peers.identity(each)));
             }
-            replacing = false;
-            voter.admit();
-            announceAdmission(0);
+            if (voter.isCopy()) {
+                // the copy was made before the first vote, and its newer version may have voted since
+                requestOwnVotes();
+                replaceIfAccepted();
+            } else {
+                replacing = false;
+                voter.admit();
+                announceAdmission(0);
+            }
         }
     }
 
@@ -321,7 +327,7 @@ final class Admission {
         if (answer.toBoot() != node.boot()) {
             return;
         }
-        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && !isNonVoting()) {
+        if (answer.reason().equals(ReplaceRefused.RETURNED) && node.votes() && (admitted() || !replacing)) {
             returnedFromCopy(from);
         } else if (replacing) {
             node.explain("replace-refused", "by", from, "reason", answer.reason());
@@ -332,6 +338,11 @@ final class Admission {
     private void returnedFromCopy(NodeId toldBy) {
         node.explain("returned-from-copy", "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.lostVote();
+        requestOwnVotes();
+    }
+
+    /** Asks all other voters for the votes that a newer version of this disk may have given. */
+    private void requestOwnVotes() {
         voter.markReturned();
         replacing = true;
         requestReplacement();

@@ -150,10 +150,11 @@ final class Reconfiguration {
                 peers.replace(added.id(), added.identity());
             }
         } else if (added.identity() == node.identity() && !voter.record().disk().admitted()) {
-            voter.admit();
-            if (voter.record().disk().copy() != 0 && node.enforces(Rule.MUTE_WHEN_RETURNED)) {
+            if (voter.isCopy()) {
                 // the copy was made while this node observed, and its newer version may have voted since
                 voter.markReturned();
+            } else {
+                voter.admit();
             }
         }
     }

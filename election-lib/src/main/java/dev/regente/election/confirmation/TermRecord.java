@@ -73,7 +73,10 @@ public record TermRecord(
             return new Disk(self, identity, boot, peers, admitted, true, copy, returned);
         }
 
-        /** Marks that this record may be older than the last vote of the node. One that never voted only notes the copy. */
+        /**
+         * Marks that this record may be older than the last vote of the node. One that is not admitted only notes the copy, which
+         * counts at its admission: until then it is not known to be this node's disk.
+         */
         Disk returned(long newCopy) {
             boolean voted = admitted || returned;
             int nextBoot = boot == 0 ? 0 : (int) Math.min(Integer.MAX_VALUE - LEAP, (long) boot + LEAP);

@@ -291,8 +291,14 @@ final class Voter {
 
     /** Records that this disk returned from an older copy. The node continues as in a later boot. */
     void markReturned() {
-        write(record.disk().returned(record.disk().copy()));
+        // also a disk that was not admitted when it was copied may have voted since
+        write(record.disk().admit().returned(record.disk().copy()));
         node.setBoot(node.identity(), record.boot());
+    }
+
+    /** Whether the host has ever recognised this disk as a copy. */
+    boolean isCopy() {
+        return record.disk().copy() != 0 && node.enforces(Rule.MUTE_WHEN_RETURNED);
     }
 
     /** Admits this disk in the place of a lost one, whose barriers it cannot know: it waits as after a restart. */

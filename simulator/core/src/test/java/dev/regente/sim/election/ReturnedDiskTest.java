@@ -11,12 +11,15 @@ import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** R13: a disk that returned from an older copy. */
 class ReturnedDiskTest {
@@ -77,9 +80,59 @@ class ReturnedDiskTest {
         }
     }
 
-    /** The guards of resources may have seen tokens that no disk knows any more. */
+    /**
+     * Node 2 votes for node 3 while node 1 is cut off, and then returns from a copy that was made before the cluster had formed, as
+     * after an installation. It must not vote with node 1 in the same term.
+     */
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "leased"})
+    void copyFromBeforeTheFirstVoteAsksAllVoters(String safety) {
+        for (long copied = 0; copied <= 20 * MS; copied += MS / 2) {
+            Simulation run = cluster(3, safety);
+            long ago = 5 * S - copied;
+            run.at(2 * S, s -> s.partition(List.of(List.of(ONE), List.of(TWO, THREE))));
+            run.at(2 * S, s -> s.crash(THREE, false));
+            run.at(2100 * MS, s -> s.restart(THREE));
+            run.at(5 * S, s -> {
+                s.healAll();
+                s.partition(List.of(List.of(ONE, TWO), List.of(THREE)));
+                takeBack(s, TWO, ago);
+            });
+            run.run(10 * S);
+            assertThat(run.violations()).as("copied at %d ns", copied).isEmpty();
+            assertThat(kernel(run, TWO).whyMute()).contains("[n3]");
+            run.healAll();
+            run.run(15 * S);
+            assertThat(notices).contains(new ElectionNotice.DiskReturned(TWO));
+            run.crash(THREE, false);
+            run.run(25 * S);
+            assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isNotNull();
+            assertThat(run.violations()).isEmpty();
+            notices.clear();
+        }
+    }
+
+    /** Nothing on the machine shows the copy, but the leader has a vote of this disk. */
     @Test
-    void clusterOfOldCopiesContinuesAboveAllItsEarlierTerms() {
+    void peerRevealsCopyFromBeforeTheFirstVote() {
+        Simulation run = cluster(3, "tokens");
+        run.at(5 * S, s -> {
+            s.crash(ONE, true);
+            s.returnDisk(ONE, 5 * S, true);
+            s.restart(ONE);
+        });
+        run.run(10 * S);
+        assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
+        run.crash(TWO, false);
+        run.run(20 * S);
+        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(THREE);
+        assertThat(run.violations()).isEmpty();
+    }
+
+    /** The guards of resources may have seen tokens that no disk knows any more. */
+    @ParameterizedTest
+    @ValueSource(ints = {9, 10}) // copies of a running cluster, and of its first moment
+    void clusterOfOldCopiesContinuesAboveAllItsEarlierTerms(int secondsAgo) {
         for (int nodes : new int[] {1, 3, 5}) {
             Simulation run = cluster(nodes, "tokens");
             for (int i = 2; i < 8; i++) {
@@ -90,7 +143,7 @@ class ReturnedDiskTest {
             long before = kernel(run, run.nodes().get(0)).record().promisedTerm();
             assertThat(before).isGreaterThan(1);
             run.nodes().forEach(id -> run.crash(id, true));
-            run.nodes().forEach(id -> run.returnDisk(id, 9 * S, false));
+            run.nodes().forEach(id -> run.returnDisk(id, secondsAgo * S, false));
             run.nodes().forEach(run::restart);
             run.run(20 * S);
             NodeId leader = ElectionChecks.agreedLeader(run);
@@ -100,14 +153,17 @@ class ReturnedDiskTest {
         }
     }
 
-    @Test
-    void returnsUnderRandomFaultsRepeatNoTerm() {
+    /** Random faults seldom draw a copy of the few milliseconds in which a cluster forms, so these have runs of their own. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void returnsUnderRandomFaultsRepeatNoTerm(boolean ofTheFirstMoments) {
         FaultSchedules.Limits limits = new FaultSchedules.Limits(12, 10 * S, false, true).withReturns();
         int returns = 0;
-        for (int seed = 1; seed <= 150; seed++) {
+        for (int seed = 1; seed <= (Boolean.getBoolean("regente.long") ? 10_000 : 150); seed++) {
             Nomination algorithm = seed % 2 == 0 ? Nomination.BULLY : Nomination.RING;
-            Scenario scenario = ElectionScenarios.draw(
+            Scenario drawn = ElectionScenarios.draw(
                     algorithm, seed % 3 == 0 ? "leased" : "tokens", 3, seed, Choices.seeded(seed), limits);
+            Scenario scenario = ofTheFirstMoments ? withCopiesMadeAt(drawn, seed % 20 * MS) : drawn;
             returns += scenario.faults().stream().anyMatch(fault -> fault.text().contains("restore:")) ? 1 : 0;
             assertThat(new ScenarioRun(new ElectionSystem(Set.<Rule>of()), scenario)
                             .run()
@@ -116,5 +172,13 @@ class ReturnedDiskTest {
                     .isEmpty();
         }
         assertThat(returns).isGreaterThan(20);
+    }
+
+    private static Scenario withCopiesMadeAt(Scenario scenario, long nanos) {
+        return scenario.withFaults(scenario.faults().stream()
+                .map(fault -> fault instanceof Fault.Restore restore && restore.atNanos() > nanos
+                        ? new Fault.Restore(restore.atNanos(), restore.target(), restore.atNanos() - nanos, false)
+                        : fault)
+                .toList());
     }
 }
