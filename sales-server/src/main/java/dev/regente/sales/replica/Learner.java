@@ -40,13 +40,14 @@ final class Learner {
     }
 
     /**
-     * Sets the status of the disk. Without records it is new, even if an operator restored a state beside it.
+     * Sets the status of the disk. Without records it is new, even if an operator restored a state beside it. A copy
+     * without records is not: the disk may have had some after it was copied.
      *
      * @param copy the last copy of the disk, 0 if there was none
      */
     void started(long identity, boolean isNew, long copy) {
         nonce = Math.max(1, identity);
-        boolean hasReturned = !isNew && copy != log.copy() && state.enforces(ReplicaRule.RETURNED_DISK_LEARNS);
+        boolean hasReturned = copy != log.copy() && state.enforces(ReplicaRule.RETURNED_DISK_LEARNS);
         log.setCopy(copy);
         if (hasReturned) {
             status = ReplicaStart.LEARNS;

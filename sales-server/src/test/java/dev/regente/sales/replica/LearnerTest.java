@@ -146,6 +146,21 @@ class LearnerTest {
                 .isEqualTo(ReplicaStart.LEARNS);
     }
 
+    /** The disk may have had entries and promises after it was copied. */
+    @Test
+    void copyOfAnEmptyDiskCatchesUpBeforeItVotes() {
+        TestReplica node = TestReplica.restarted(COPY, List.of());
+        assertThat(node.kernel().votes()).isFalse();
+        node.ask(new ReplicaAsk.Admitted());
+        answer(node, N2, new Position(1, 2));
+        answer(node, N3, Position.START);
+        node.makeDurable();
+        assertThat(node.kernel().votes()).isFalse();
+        node.receive(N2, new Append(3, Position.START, entries(1, 1, 1), 0, 1));
+        node.makeDurable();
+        assertThat(node.kernel().votes()).isTrue();
+    }
+
     @Test
     void returnedDiskIsSilentWhileOneNodeHasNotAnswered() {
         TestReplica node = TestReplica.copied(COPY, 3, 1, 1);

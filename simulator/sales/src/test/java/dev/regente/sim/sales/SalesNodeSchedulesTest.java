@@ -27,6 +27,12 @@ class SalesNodeSchedulesTest {
         check(seed -> SalesScenarios.nodesWithReturns(nodes(seed), seed));
     }
 
+    /** The copies are made while the cluster forms, most of them before the node has written an entry. */
+    @Test
+    void noAcknowledgedSaleIsLostWhenEmptyDiskReturns() {
+        check(seed -> SalesScenarios.nodesWithReturns(nodes(seed), seed, seed % 20 * 1_000_000));
+    }
+
     private static int nodes(long seed) {
         return seed % 2 == 0 ? 3 : 5;
     }

@@ -51,6 +51,16 @@ final class SalesScenarios {
         return drawn.withFaults(faults);
     }
 
+    /** The same, but all copies are made at this time. */
+    static Scenario nodesWithReturns(int nodes, long seed, long copiedNanos) {
+        Scenario drawn = nodesWithReturns(nodes, seed);
+        return drawn.withFaults(drawn.faults().stream()
+                .map(fault -> fault instanceof Fault.Restore restore
+                        ? new Fault.Restore(restore.atNanos(), restore.target(), restore.atNanos() - copiedNanos, false)
+                        : fault)
+                .toList());
+    }
+
     /** The same, and an operator who wants other voters again and again. */
     static Scenario nodesWithOtherMembers(Scenario drawn) {
         return FaultSchedules.withOtherMembers(drawn, FAULTS.busyNanos());
