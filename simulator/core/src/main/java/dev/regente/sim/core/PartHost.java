@@ -142,15 +142,11 @@ final class PartHost<M> implements Host<M> {
     /** The running timers by name, each with the moment of virtual time at which it is due. */
     SortedMap<String, Long> runningTimers() {
         SortedMap<String, Long> running = new TreeMap<>();
-        runningInOrder().forEach(timer -> running.put(timer.name, timer.due));
-        return running;
-    }
-
-    /** The running timers, in the order of their starts. */
-    private List<Timer> runningInOrder() {
-        List<Timer> running = new ArrayList<>(allTimers());
-        running.removeIf(timer -> !timer.running);
-        running.sort(Comparator.comparingLong(timer -> timer.order));
+        for (Timer timer : allTimers()) {
+            if (timer.running) {
+                running.put(timer.name, timer.due);
+            }
+        }
         return running;
     }
 
@@ -166,7 +162,10 @@ final class PartHost<M> implements Host<M> {
 
     /** Reschedules all running timers after the node's clock was set. */
     void rescheduleTimers() {
-        runningInOrder().forEach(timer -> start(timer, timer.localDue));
+        List<Timer> running = new ArrayList<>(allTimers());
+        running.removeIf(timer -> !timer.running);
+        running.sort(Comparator.comparingLong(timer -> timer.order));
+        running.forEach(timer -> start(timer, timer.localDue));
     }
 
     /** Subtracts {@code nanos} from all times. */
@@ -191,6 +190,12 @@ final class PartHost<M> implements Host<M> {
         if (stopped != null) {
             simulation.occurrence.retimed |= stopped.running;
             stopped.running = false;
+            if (timers.size() > MIN_PURGE) {
+                // a kernel may stop thousands before the first is due, and a trace looks through all timers at each
+                // event
+                timers.remove(timer);
+                recentTimer = null;
+            }
         }
     }
 

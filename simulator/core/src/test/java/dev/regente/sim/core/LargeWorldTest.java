@@ -10,6 +10,8 @@ import dev.regente.election.kernel.Value;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LargeWorldTest {
     /** Renews a long timeout at every tick; the timeout fires only after the ticks have ended. */
@@ -89,13 +91,18 @@ class LargeWorldTest {
         assertThat(fired).containsExactly(800L);
     }
 
-    @Test
-    void firedTimersWithUniqueNamesAreRemoved() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void firedAndStoppedTimersWithUniqueNamesAreRemoved(boolean alsoStopsLongTimers) {
         Kernel<String> kernel = new Kernel<>() {
             private long number;
 
             @Override
             public void on(Event<String> event, Host<String> host) {
+                if (alsoStopsLongTimers) { // as a ring does for each hop that is acknowledged
+                    host.stopTimer("HOP" + (number - 1));
+                    host.startTimer("HOP" + number, 500_000_000, 500_000_000);
+                }
                 host.startTimer("T" + number++, 1_000, 1_000);
             }
 
