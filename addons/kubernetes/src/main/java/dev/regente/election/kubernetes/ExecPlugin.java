@@ -78,24 +78,29 @@ final class ExecPlugin implements Access.Tokens {
     }
 
     private String renew() throws Exception {
+        JsonNode credential = null;
         try {
             JsonNode status = Leases.parse(run()).path("status");
             if (status.path("token").asText("").isEmpty()) {
                 throw new IOException("the exec plugin " + name + " printed no ExecCredential with a token");
             }
-            synchronized (this) {
-                expiry = expiryIn(status);
-                token = status.path("token").asText();
-                return token;
-            }
+            credential = status;
+            return status.path("token").asText();
         } finally {
-            // also after a failure, and if the plugin has answered from its own cache
-            synchronized (this) {
-                Instant now = clock.instant();
-                nextRun = now.plus(Duration.ofSeconds((expiry.getEpochSecond() - now.getEpochSecond()) / 2));
-                running = null;
-            }
+            finishRun(credential);
         }
+    }
+
+    /** Stores the token and ends the run in one step, or a request that needs a newer token could join this run and get the same one. */
+    private synchronized void finishRun(@Nullable JsonNode credential) {
+        running = null;
+        if (credential != null) {
+            token = credential.path("token").asText();
+            expiry = expiryIn(credential);
+        }
+        // also after a failure, and if the plugin has answered from its own cache
+        Instant now = clock.instant();
+        nextRun = now.plus(Duration.ofSeconds((expiry.getEpochSecond() - now.getEpochSecond()) / 2));
     }
 
     private static Instant expiryIn(JsonNode status) {

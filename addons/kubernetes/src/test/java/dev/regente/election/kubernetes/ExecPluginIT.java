@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real programs as credential plugins, with a clock that the test sets. */
 class ExecPluginIT {
@@ -61,6 +63,28 @@ class ExecPluginIT {
         now = START.plusSeconds(1200);
         answer("third", 1800);
         assertThat(plugin.get(false)).as("an expired token is not sent").isEqualTo("third");
+    }
+
+    /** Asks without a pause, so that a request comes at the first moment at which a renewed token can be seen. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tokenThatExpiresOrIsRefusedRightAfterItsRenewalIsReplaced(boolean isRefused) throws Exception {
+        for (int round = 0; round < 200; round++) {
+            now = START;
+            write("runs", "0\n");
+            // the nth run prints the token n, which expires after n hours
+            ExecPlugin plugin = plugin("""
+                    read -r n <runs; n=$((n + 1)); echo $n >runs
+                    printf '{"status":{"token":"%s","expirationTimestamp":"2030-01-01T0%s:00:00Z"}}' $n $n
+                    """);
+            assertThat(plugin.get(false)).isEqualTo("1");
+            now = START.plusSeconds(1800);
+            while (plugin.get(false).equals("1") && !Thread.currentThread().isInterrupted()) {
+                Thread.onSpinWait();
+            }
+            now = isRefused ? now : START.plusSeconds(7200);
+            assertThat(plugin.get(isRefused)).as("round %d", round).isEqualTo("3");
+        }
     }
 
     @Test
