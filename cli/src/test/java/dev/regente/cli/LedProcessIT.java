@@ -67,6 +67,18 @@ class LedProcessIT {
         return status;
     }
 
+    private Election startWithLongLease(BlockingQueue<Lead> elected) throws Exception {
+        return Election.builder("orders")
+                .node(1)
+                .peers("1=127.0.0.1:0")
+                .data(directory.resolve("n1"))
+                .lease(Duration.ofMinutes(10))
+                .withoutWarmUp()
+                .onElected(elected::add)
+                .build()
+                .start();
+    }
+
     private String awaitFile(String name) throws Exception {
         Path file = directory.resolve(name);
         while (!Files.exists(file) || Files.size(file) == 0) {
@@ -85,14 +97,19 @@ class LedProcessIT {
 
     @Test
     void programIsAskedToEndWhenThisNodeStops() throws Exception {
+        grace = Duration.ofMinutes(5);
         LedProcess program =
                 shell("trap 'echo bye > $DIR/end; exit' TERM; echo 1 > $DIR/started; while :; do sleep 0.01; done");
-        CompletableFuture<OptionalInt> status = start(program);
-        awaitFile("started");
-        program.close();
-        assertThat(status.get()).isEmpty();
-        assertThat(awaitFile("end")).isEqualTo("bye");
-        assertThat(program.mayRun(lead)).isFalse();
+        BlockingQueue<Lead> elected = new LinkedBlockingQueue<>();
+        try (Election election = startWithLongLease(elected)) {
+            lead = elected.take();
+            CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.leaseLeft(election));
+            awaitFile("started");
+            program.close();
+            assertThat(status.get()).isEmpty();
+            assertThat(awaitFile("end")).isEqualTo("bye");
+            assertThat(program.mayRun(lead)).isFalse();
+        }
         assertThat(log).hasSize(2).last().asString().isEqualTo("this node ends: ending sh");
     }
 
@@ -103,15 +120,7 @@ class LedProcessIT {
         LedProcess program = shell("trap 'sleep 0.5 && echo clean > $DIR/end; exit' TERM;"
                 + " (sleep 600 &); echo 1 > $DIR/started; while :; do sleep 0.01; done");
         BlockingQueue<Lead> elected = new LinkedBlockingQueue<>();
-        try (Election election = Election.builder("orders")
-                .node(1)
-                .peers("1=127.0.0.1:0")
-                .data(directory.resolve("n1"))
-                .lease(Duration.ofMinutes(10))
-                .withoutWarmUp()
-                .onElected(elected::add)
-                .build()
-                .start()) {
+        try (Election election = startWithLongLease(elected)) {
             lead = elected.take();
             CompletableFuture<OptionalInt> status = start(program, () -> RunCommand.leaseLeft(election));
             awaitFile("started");

@@ -73,8 +73,9 @@ class ApiServerIT {
             }
         });
         ApiServer client = client(scheme + "://127.0.0.1:" + listener.getLocalPort(), Map.of());
-        assertThatThrownBy(() -> client.send("GET", "/", null, 1000))
-                .hasMessageContaining("did not answer within 1000 ms");
+        // a request that times out before it has connected would leave nothing to close
+        assertThatThrownBy(() -> client.send("GET", "/", null, 4000))
+                .hasMessageContaining("did not answer within 4000 ms");
         assertThat(closedByClient.get()).isTrue();
     }
 

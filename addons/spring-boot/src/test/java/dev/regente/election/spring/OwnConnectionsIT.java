@@ -100,6 +100,8 @@ class OwnConnectionsIT {
                             .filter(sql::contains)
                             .forEach(tables.computeIfAbsent(connection, any -> ConcurrentHashMap.newKeySet())::add);
             try (Connection only = pool.getConnection()) {
+                // an own connection that is slow to open falls back to the empty pool, and must get another attempt
+                pool.getHikariConfigMXBean().setConnectionTimeout(1000);
                 for (String query : List.of(
                         "SELECT SUM(row_version) FROM regente_elections WHERE cluster_name = 'orders'",
                         "SELECT SUM(row_version) FROM regente_elections WHERE cluster_name = 'orders-job-groups'",
