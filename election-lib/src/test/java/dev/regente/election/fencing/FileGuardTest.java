@@ -41,6 +41,14 @@ class FileGuardTest {
     }
 
     @Test
+    void guardThatIsOpenedAfterItsFileWasDeletedAcceptsALowerToken() throws IOException {
+        FileGuard.open(file).seal(1000);
+        Files.delete(file);
+        FileGuard.open(file).seal(1);
+        assertThat(FileGuard.open(file).highest()).isEqualTo(1);
+    }
+
+    @Test
     void guardsOfSameFileShareToken() {
         FileGuard first = FileGuard.open(file);
         FileGuard second = FileGuard.open(directory.resolve("deep/../deep/er/guard"));

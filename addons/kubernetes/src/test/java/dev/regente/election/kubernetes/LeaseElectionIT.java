@@ -213,20 +213,37 @@ class LeaseElectionIT {
         awaitExplanation(election, "another kind of elector");
         assertThat(Health.whyNotLive(election)).isEmpty();
         assertThat(Health.whyNotReady(election)).isPresent();
-        assertThat(runFromManual("get")).contains("old-pod_1234");
+        assertThat(runFromManual("kubernetes.md", "get")).contains("old-pod_1234");
 
-        runFromManual("delete");
+        runFromManual("kubernetes.md", "delete");
         leads.take();
-        assertThat(runFromManual("get").strip()).endsWith("_n1");
+        assertThat(runFromManual("kubernetes.md", "get").strip()).endsWith("_n1");
     }
 
-    private String runFromManual(String verb) throws Exception {
-        String command = Files.readAllLines(TestCluster.HOME.resolve("docs/library/kubernetes.md")).stream()
+    @Test
+    void commandOfTheManualRaisesTheTokenOfARunningLeader() throws Exception {
+        start(builder().lease(Duration.ofSeconds(2)));
+        assertThat(leads.take().token()).isLessThan(1000);
+        runFromManual("troubleshooting.md", "patch");
+        await(() -> leads.stream().anyMatch(lead -> lead.token() > 1000));
+    }
+
+    @Test
+    void commandOfTheManualThatRaisesTheTokenDoesNotShortenTheLease() throws Exception {
+        take(store().open(cluster), 1);
+        runFromManual("troubleshooting.md", "patch");
+        LeaseRecord raised = store().open(cluster).read("election");
+        assertThat(List.of(raised.token(), raised.holder(), raised.lease())).containsExactly(1000L, 0, LONG);
+    }
+
+    private String runFromManual(String page, String verb) throws Exception {
+        String command = Files.readAllLines(TestCluster.HOME.resolve("docs/library/" + page)).stream()
                 .filter(line -> line.startsWith("kubectl " + verb + " lease orders"))
                 .findFirst()
                 .orElseThrow();
         return server().kubectl(command.replace("kubectl ", "")
                 .replace("orders", cluster)
+                .replace("'", "")
                 .split(" ", -1));
     }
 }
