@@ -49,6 +49,9 @@
     <compiler.checks.idle>-Xep:ForOverride:OFF -Xep:Immutable:OFF -Xep:CompileTimeConstant:OFF -Xep:RestrictedApi:OFF -Xep:InlineMeInliner:OFF -Xep:ASTHelpersSuggestions:OFF -Xep:AutoValueSubclassLeaked:OFF -Xep:JodaToSelf:OFF -Xep:JodaDateTimeConstants:OFF -Xep:TruthIncompatibleType:OFF -Xep:TruthAssertExpected:OFF -Xep:ParameterName:OFF -Xep:DirectInvocationOnMock:OFF -Xep:IncompatibleArgumentType:OFF -Xep:FutureTransformAsync:OFF -Xep:PrivateSecurityContractProtoAccess:OFF -Xep:LiteProtoToString:OFF -Xep:LenientFormatStringValidation:OFF -Xep:ProtoTruthMixedDescriptors:OFF -Xep:RectIntersectReturnValueIgnored:OFF -Xep:RxReturnValueIgnored:OFF -Xep:FloggerArgumentToString:OFF -Xep:JodaPlusMinusLong:OFF -Xep:CheckNotNullMultipleTimes:OFF</compiler.checks.idle>
     <!-- true: searches and sweeps of minutes or hours take part in the tests. -->
     <regente.long>false</regente.long>
+    <!-- A test that hangs fails: one after ten minutes, a module's whole run after an hour. A busy machine needs no more. -->
+    <regente.test.seconds>600</regente.test.seconds>
+    <regente.module.seconds>3600</regente.module.seconds>
     <!-- What only the profile "thorough" runs: tests with these tags, and the classes named *IT. -->
     <regente.tests.without>slow,browser</regente.tests.without>
     <regente.classes.without>**/*IT.java</regente.classes.without>
@@ -537,8 +540,7 @@
           <forkCount>${regente.forks}</forkCount>
           <runOrder>${regente.order}</runOrder>
           <argLine>@{argLine} ${regente.test.jvm}</argLine>
-          <!-- a test that hangs fails: one after ten minutes, a module's whole run after an hour; a busy machine needs no more -->
-          <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
+          <forkedProcessTimeoutInSeconds>${regente.module.seconds}</forkedProcessTimeoutInSeconds>
           <systemPropertyVariables>
             <regente.long>${regente.long}</regente.long>
             <regente.home>${maven.multiModuleProjectDirectory}</regente.home>
@@ -549,7 +551,7 @@
           </systemPropertyVariables>
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.timeout.default = 10 m
+              junit.jupiter.execution.timeout.default = ${regente.test.seconds} s
               jqwik.reporting.onlyFailures = true
             </configurationParameters>
           </properties>
@@ -825,6 +827,20 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- On two cores, the long sweeps of one module take more than the usual limits. -->
+    <profile>
+      <id>long</id>
+      <activation>
+        <property>
+          <name>regente.long</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <regente.test.seconds>7200</regente.test.seconds>
+        <regente.module.seconds>18000</regente.module.seconds>
+      </properties>
     </profile>
   </profiles>
 </project>
