@@ -70,8 +70,11 @@ class ReplayTest {
     @Test
     void runsHaveTheFingerprintsOfReleases() {
         // has messages of classes that were renamed since
+        assertThat(fingerprint(new ReplicaSystem(), SalesScenarios.replicas("returns", 3, 2)))
+                .isEqualTo("e36a43858eb578d3a465a7bf5a233599");
+        // of 0.5.0: the copy of an empty log returns, which earlier releases wrongly allowed to vote at once
         assertThat(fingerprint(new ReplicaSystem(), SalesScenarios.replicas("returns", 3, 1)))
-                .isEqualTo("1161c1dc6cd79ebff0d2189b081eff77");
+                .isEqualTo("90aeea3110b1301c51c047204c371ac7");
         assertThat(fingerprint(new ReplicaSystem(), SalesScenarios.replicas("mixed", 3, 1)))
                 .isEqualTo("980d19e20cd60d66a2b1147927bc1668");
         assertThat(fingerprint(new SalesNodeSystem(), SalesScenarios.nodes(3, 1, Choices.seeded(1))))
