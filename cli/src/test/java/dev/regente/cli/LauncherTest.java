@@ -198,6 +198,11 @@ class LauncherTest {
         List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()
                 .toList();
+        if (!OS.WINDOWS.isCurrentOs()) {
+            // Wine's server saves its registry when it exits, which must be before the directory is deleted
+            Path server = Programs.require("wineserver", "apt-get install wine wine64");
+            run(dir, Map.of("WINEPREFIX", dir.resolve("wine").toString()), server.toString(), "--wait");
+        }
         assertThat(lines)
                 .as(() -> read(dir.resolve("err")))
                 .startsWith(home + "\\bin\\java.exe")
