@@ -60,6 +60,7 @@
       <relocate from="@{from}" version="0.4.0-SNAPSHOT"/>
       <relocate-release from="@{from}" version="0.4.0"/>
       <relocate from="@{from}" version="0.5.0-SNAPSHOT"/>
+      <relocate-release from="@{from}" version="0.5.0"/>
       <!-- release/make adds each release and its SNAPSHOT here -->
     </sequential>
   </macrodef>
