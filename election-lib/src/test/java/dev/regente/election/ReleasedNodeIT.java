@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.Logger;
 
-/** Node 1 runs release 0.1.0 of the library, node 2 this build, node 3 release 0.2.0 and node 4 release 0.3.0. Each of them leads in turn. */
+/** Node 2 runs this build, and each other node another release of the library, from 0.1.0 to 0.5.0. Each of them leads in turn. */
 class ReleasedNodeIT {
     @TempDir
     Path dir;
@@ -36,25 +36,27 @@ class ReleasedNodeIT {
     }
 
     private void eachNodeLeadsInTurn(Path key) throws Exception {
-        String peers = LoopbackPorts.peers(5);
+        String peers = LoopbackPorts.peers(6);
         try (URLClassLoader first = release("0.1");
                 URLClassLoader second = release("0.2");
                 URLClassLoader third = release("0.3");
-                URLClassLoader fourth = release("0.4")) {
+                URLClassLoader fourth = release("0.4");
+                URLClassLoader fifth = release("0.5")) {
             List<Class<?>> versions = List.of(
                     first.loadClass(ReleasedNode.class.getName()),
                     ReleasedNode.class,
                     second.loadClass(ReleasedNode.class.getName()),
                     third.loadClass(ReleasedNode.class.getName()),
-                    fourth.loadClass(ReleasedNode.class.getName()));
+                    fourth.loadClass(ReleasedNode.class.getName()),
+                    fifth.loadClass(ReleasedNode.class.getName()));
             assertThat(versions).doesNotHaveDuplicates();
             try {
-                for (int id = 1; id <= 5; id++) {
+                for (int id = 1; id <= versions.size(); id++) {
                     nodes.put(id, (AutoCloseable) versions.get(id - 1)
                             .getConstructor(int.class, String.class, Path.class, Path.class)
                             .newInstance(id, peers, dir.resolve("n" + id), key));
                 }
-                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2}) {
+                for (int next : new int[] {1, 2, 3, 2, 4, 2, 5, 2, 6, 2}) {
                     lead(next);
                 }
             } finally {

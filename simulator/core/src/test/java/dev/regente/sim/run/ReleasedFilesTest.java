@@ -32,7 +32,12 @@ class ReleasedFilesTest {
                 "0.3/format-2.run",
                 "0.3/database.run",
                 "0.3/members.run",
-                "0.3/old-disk.run"
+                "0.3/old-disk.run",
+                "0.5/bully-5.run",
+                "0.5/bully-9.run",
+                "0.5/ring-5.run",
+                "0.5/ring-9.run",
+                "0.5/textbook-tie.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {
         assertThat(RunFile.parse(text(name)).write()).isEqualTo(text(name));

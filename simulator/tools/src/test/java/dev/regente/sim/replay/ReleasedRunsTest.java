@@ -12,7 +12,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs that a release recorded replay to the last event. Those of 0.1.0 are only read ({@code ReleasedFilesTest}): its kernels differ. */
 class ReleasedRunsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"0.2/raft", "0.3/format-2", "0.3/database", "0.3/members", "0.3/old-disk"})
+    @ValueSource(
+            strings = {
+                "0.2/raft",
+                "0.3/format-2",
+                "0.3/database",
+                "0.3/members",
+                "0.3/old-disk",
+                "0.5/bully-5",
+                "0.5/bully-9",
+                "0.5/ring-5",
+                "0.5/ring-9",
+                "0.5/textbook-tie"
+            })
     void recordedRunReplays(String name) throws IOException {
         try (InputStream in = getClass().getResourceAsStream("/released/" + name + ".run")) {
             RunFile recorded = RunFile.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
