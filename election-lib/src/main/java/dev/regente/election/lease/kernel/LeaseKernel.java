@@ -44,6 +44,9 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
     /** The part of the saved state that releases before 0.5 lack. The fingerprint of a recorded run leaves it out. */
     public static final String LATE_ANSWERS = "lateAnswers";
 
+    /** The field of the saved state that releases before 0.6 lack, and that fingerprints leave out too. */
+    public static final String AWAITS_SUCCESSOR = "awaitsSuccessor";
+
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
     private final String storeName;
@@ -286,7 +289,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             why = "does-not-lead";
         } else if (target == null) {
             why = "nobody-to-hand-over-to";
-        } else if (!node.connectedPeers().contains(target)) {
+        } else if (!node.connectedPeers().contains(target) || !node.roster().contains(target)) {
             why = "not-heard-lately";
         } else if (ineligible.contains(target)) {
             why = "says-that-it-cannot-lead";
@@ -331,5 +334,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
         if (state.optional(LATE_ANSWERS, true)) {
             state.part(LATE_ANSWERS, access::lateFields);
         }
+        roles.awaitsSuccessor =
+                state.optional(AWAITS_SUCCESSOR, roles.awaitsSuccessor) && state.flag(AWAITS_SUCCESSOR, true);
     }
 }

@@ -55,6 +55,8 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     private String whyNot = "";
 
     private boolean steppedDown;
+    /** Whether the last leader has transferred the leadership to another node, which has one timeout to take the row. */
+    boolean awaitsSuccessor;
 
     LeaseStateMachine(
             ElectionSettings settings,
@@ -170,6 +172,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     }
 
     void look() {
+        awaitsSuccessor = false;
         long barred = barredNanos();
         startLook(barred > 0 ? Math.min(barred, thirdOfLease()) : thirdOfLease());
         if (lead.holdsToken() || follower.isFollowing() || campaigning) {
@@ -207,6 +210,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
             overIdentity = 0;
         }
         access.observe(row);
+        awaitsSuccessor = false;
         if (!follower.isFollowing(from, row.term())) {
             endCampaign();
         }
@@ -238,6 +242,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         boolean isForOther = released.target() != null && !released.target().equals(node.self());
         if (isForOther) {
             endCampaign();
+            awaitsSuccessor = true;
             startLook(node.settings().timeoutNanos());
         } else if (whyIneligible() == null && (campaigning || released.target() != null)) {
             campaign();
@@ -262,7 +267,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         String why = whyIneligible();
         if (why != null) {
             node.explain("cannot-stand", "reason", why);
-        } else if (!campaigning && follower.knownLeader() == null) {
+        } else if (!campaigning && !awaitsSuccessor && follower.knownLeader() == null) {
             nominator.begin();
         }
     }
@@ -321,6 +326,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (hasLed && !removed.contains(LeaseRule.END_BEFORE_RELEASE)) {
             endLead(reason);
         }
+        awaitsSuccessor |= target != null;
         releaseRow(hasLed, target);
     }
 
@@ -356,7 +362,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
 
     @Override
     public boolean maySeekLeader() {
-        return !lead.holdsToken() && follower.isSuspected();
+        return !lead.holdsToken() && !awaitsSuccessor && follower.isSuspected();
     }
 
     @Override

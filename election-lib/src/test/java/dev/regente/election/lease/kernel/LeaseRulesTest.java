@@ -17,6 +17,7 @@ import dev.regente.election.protocol.ElectionMessage.Introduction;
 import dev.regente.election.protocol.ElectionMessage.ReleasesRow;
 import dev.regente.election.protocol.ElectionMessage.RowAnswer;
 import dev.regente.election.protocol.ElectionNotice.Elected;
+import dev.regente.election.protocol.ElectionNotice.HandOffEnded;
 import dev.regente.election.protocol.ElectionNotice.LeadUntil;
 import dev.regente.election.protocol.ElectionNotice.LeaderChanged;
 import dev.regente.election.protocol.ElectionNotice.Reason;
@@ -32,6 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The rules of {@code docs/internals/protocol/register.md} on the kernel of node 3. The lease is 500 ms, and the leader's own part of it 489 ms.
@@ -380,6 +382,60 @@ class LeaseRulesTest {
         assertThat(kernel.isLeader(effects.now())).isFalse();
         assertThat(sent())
                 .containsExactly(change(3, held(3, 1, 1), free(1, 2)), new Sent(1, new ReleasesRow(free(1, 2), N1)));
+    }
+
+    /** What may let a node seek the leadership while the row is free. */
+    enum Prompt {
+        BECOMES_ELIGIBLE,
+        STEP_DOWN_ENDS,
+        READS_THE_FREE_ROW,
+        ASKED_BY_LOWER_NODE
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void thirdNodeLeavesTheRowToTheSuccessorForOneTimeout(Prompt prompt) {
+        followNode1();
+        fire("REGISTER-ANSWER"); // a read is under way
+        receive(1, new ReleasesRow(free(5, 8), NodeId.of(2)));
+        checkWaitsForSuccessor(prompt, free(5, 8));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void formerLeaderLeavesTheRowToItsSuccessorForOneTimeout(Prompt prompt) {
+        lead();
+        kernel.on(new Event.LinkUp<>(N1), effects);
+        receive(1, new Introduction(0, true, 1));
+        kernel.on(new Event.Asked<>(new ElectionAsk.HandOff(N1)), effects);
+        answer(free(1, 2));
+        fire("REGISTER-ANSWER");
+        checkWaitsForSuccessor(prompt, free(1, 2));
+    }
+
+    private void checkWaitsForSuccessor(Prompt prompt, RegisterRow released) {
+        clear();
+        switch (prompt) {
+            case BECOMES_ELIGIBLE -> kernel.on(new Event.Asked<>(new ElectionAsk.Eligible(true, "")), effects);
+            case STEP_DOWN_ENDS -> fire("STAND-AGAIN");
+            case READS_THE_FREE_ROW -> answer(released);
+            case ASKED_BY_LOWER_NODE -> receive(1, new ElectionMessage.Election(1));
+        }
+        answer(released);
+        assertThat(sent()).noneMatch(each -> each.body() instanceof ChangeRow);
+
+        fire("REGISTER-LOOK"); // the successor has not taken the row
+        assertThat(sent())
+                .containsExactly(change(request, released, held(3, released.term() + 1, released.version() + 1)));
+    }
+
+    /** Only its introduction says whether a new candidate can lead. */
+    @Test
+    void leadershipIsNotTransferredToNodeThatHasOnlyConnected() {
+        lead();
+        kernel.on(new Event.LinkUp<>(N1), effects);
+        kernel.on(new Event.Asked<>(new ElectionAsk.HandOff(N1)), effects);
+        assertThat(effects.published()).containsExactly(new HandOffEnded(N1, false, "not-heard-lately"));
     }
 
     /** The last write may have changed the row or not. Nobody reads the answers any more. */

@@ -1,19 +1,24 @@
 package dev.regente.sim.core;
 
 import dev.regente.election.kernel.Value;
+import dev.regente.election.lease.kernel.LeaseKernel;
 import dev.regente.election.protocol.Deadlines;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Adds the states of kernels to the fingerprint, at intervals and only for nodes with new events. */
 final class StateHashes {
     private static final int EVERY = 1024;
     private static final int MAX_AT_ONCE = 128;
-    /** By the name of a kernel's state, its field for late answers. */
-    private static final Map<String, String> LATER_FIELDS =
-            Map.of("election", Deadlines.FIELD, "register", "lateAnswers");
+    /** By the name of a kernel's state, the fields that earlier releases lack. */
+    private static final Map<String, Set<String>> LATER_FIELDS = Map.of(
+            "election",
+            Set.of(Deadlines.FIELD),
+            "register",
+            Set.of(LeaseKernel.LATE_ANSWERS, LeaseKernel.AWAITS_SUCCESSOR));
 
     private final Engine engine;
     private final Deque<SimNode> marked = new ArrayDeque<>();
@@ -75,7 +80,7 @@ final class StateHashes {
             return state;
         }
         Map<String, Value> fields = new TreeMap<>(rec.fields());
-        fields.remove(LATER_FIELDS.get(rec.name()));
+        fields.keySet().removeAll(LATER_FIELDS.get(rec.name()));
         return new Value.Rec(rec.name(), fields);
     }
 }
