@@ -1,5 +1,9 @@
 package dev.regente.cli;
 
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.withSettings;
+
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.ElectionMetrics;
@@ -14,9 +18,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,15 +135,10 @@ final class Stalls {
     }
 
     private static <T> T proxy(Class<T> type, T target, Runnable before) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, values) -> {
-                    before.run();
-                    try {
-                        return method.invoke(target, values);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+        return mock(type, withSettings().stubOnly().defaultAnswer(call -> {
+            before.run();
+            return delegatesTo(target).answer(call);
+        }));
     }
 
     /** The lease store of one election. */

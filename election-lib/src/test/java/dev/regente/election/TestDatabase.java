@@ -1,8 +1,8 @@
 package dev.regente.election;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
+import static org.mockito.Mockito.mock;
+
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -40,16 +40,15 @@ final class TestDatabase {
     }
 
     DataSource source() {
-        return proxy(DataSource.class, (method, arguments) -> {
-            if (!method.getName().equals("getConnection")) {
-                throw new UnsupportedOperationException(method.getName());
-            }
-            awaitFreeConnection();
-            if (trouble == Trouble.DOWN) {
-                throw new SQLException("the database is down, for the test");
-            }
-            return observed(DriverManager.getConnection(url));
-        });
+        return JdbcCall.intercept(mock(DataSource.class), call -> call.isOfDataSource() ? connect() : send(call));
+    }
+
+    private Connection connect() throws InterruptedException, SQLException {
+        awaitFreeConnection();
+        if (trouble == Trouble.DOWN) {
+            throw new SQLException("the database is down, for the test");
+        }
+        return DriverManager.getConnection(url);
     }
 
     private void awaitFreeConnection() throws InterruptedException {
@@ -60,31 +59,22 @@ final class TestDatabase {
         }
     }
 
-    private Connection observed(Connection connection) {
-        return proxy(Connection.class, (method, arguments) -> {
-            if (method.getName().equals("prepareStatement")) {
-                String sql = (String) arguments[0];
-                statements.incrementAndGet();
-                if (trouble == Trouble.READ_ONLY && !sql.startsWith("SELECT")) {
-                    throw new SQLException("the database is read-only, for the test");
-                }
-                if (trouble == Trouble.ANSWERS_LOST && sql.startsWith("UPDATE")) {
-                    return unanswered((Statement) call(method, connection, arguments), sql);
-                }
+    private Object send(JdbcCall call) throws Throwable {
+        if (call.is("prepareStatement")) {
+            statements.incrementAndGet();
+            if (trouble == Trouble.READ_ONLY && !call.sql().startsWith("SELECT")) {
+                throw new SQLException("the database is read-only, for the test");
             }
-            return call(method, connection, arguments);
-        });
-    }
-
-    private Object unanswered(Statement statement, String sql) {
-        return proxy(java.sql.PreparedStatement.class, (method, arguments) -> {
-            Object answer = call(method, statement, arguments);
-            if (method.getName().equals("executeUpdate")) {
-                lostAnswers.addAndGet(sql.contains("regente_elections") ? (Integer) answer : 0);
-                throw new SQLException("the connection broke, for the test");
-            }
-            return answer;
-        });
+        }
+        boolean losesAnswer = trouble == Trouble.ANSWERS_LOST
+                && call.is("executeUpdate")
+                && call.sql().startsWith("UPDATE");
+        Object answer = call.proceed();
+        if (losesAnswer) {
+            lostAnswers.addAndGet(call.sql().contains("regente_elections") ? (Integer) answer : 0);
+            throw new SQLException("the connection broke, for the test");
+        }
+        return answer;
     }
 
     void begin(Trouble next) {
@@ -121,24 +111,5 @@ final class TestDatabase {
                 Statement statement = connection.createStatement()) {
             statement.execute(sql);
         }
-    }
-
-    private interface Handler {
-        Object call(Method method, Object[] arguments) throws Throwable;
-    }
-
-    private static Object call(Method method, Object target, Object[] arguments) throws Throwable {
-        try {
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
-    }
-
-    private static <T> T proxy(Class<T> type, Handler handler) {
-        return type.cast(Proxy.newProxyInstance(
-                TestDatabase.class.getClassLoader(),
-                new Class<?>[] {type},
-                (proxy, method, arguments) -> handler.call(method, arguments)));
     }
 }

@@ -1,11 +1,13 @@
 package dev.regente.election.contract;
 
 import static org.junit.jupiter.api.Assumptions.abort;
+import static org.mockito.Mockito.mock;
 
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.jdbc.Dialect;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -17,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
 
 /** The database of one test: emptied, with a pool as an application has it, and a connection of the test's own. */
 final class Database implements AutoCloseable {
@@ -37,6 +40,13 @@ final class Database implements AutoCloseable {
     @FunctionalInterface
     interface Step {
         void run() throws Exception;
+    }
+
+    /** Returns a {@code DataSource} that always hands out this connection, and neither resets nor closes it. */
+    static DataSource sharing(Connection connection) {
+        return JdbcCall.intercept(
+                mock(DataSource.class, any -> connection),
+                call -> call.isOfConnection() && call.is("close") ? null : call.proceed());
     }
 
     Database(String url) throws SQLException {

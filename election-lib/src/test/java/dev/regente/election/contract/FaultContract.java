@@ -3,13 +3,14 @@ package dev.regente.election.contract;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import dev.regente.election.contract.FaultyDataSource.Fault;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.lease.runtime.RegistrationException;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.support.FaultyDataSource;
+import dev.regente.support.FaultyDataSource.Fault;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -22,7 +23,7 @@ import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Fails each JDBC call of a scenario in turn, in each way, and checks the promises. A seed ({@code -Dregente.seed}) chooses a second call
@@ -45,6 +46,10 @@ abstract class FaultContract {
         this.databases = databases;
     }
 
+    static List<Fault> faults() {
+        return List.of(Fault.ERROR_BEFORE, Fault.LOST_ANSWER, Fault.ABORTED);
+    }
+
     @BeforeEach
     void createTables() throws Exception {
         database = databases.get();
@@ -65,13 +70,13 @@ abstract class FaultContract {
             faulty.fail(fault, calls);
             try {
                 scenario.run(faulty, random);
-                assertThat(faulty.borrowed)
+                assertThat(faulty.borrowed())
                         .as("connections that were not given back")
-                        .hasValue(0);
+                        .isZero();
             } catch (AssertionError | Exception e) {
-                throw new AssertionError("seed " + SEED + ", " + fault + " at the calls " + calls + faulty.failed, e);
+                throw new AssertionError("seed " + SEED + ", " + fault + " at the calls " + calls + faulty.failed(), e);
             }
-            if (faulty.failed.isEmpty()) {
+            if (faulty.failed().isEmpty()) {
                 assertThat(call).isGreaterThan(FEWEST_CALLS);
                 return;
             }
@@ -89,7 +94,7 @@ abstract class FaultContract {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("faults")
     void guardCommitsAllOrNothingAndNoStaleToken(Fault fault) throws Exception {
         JdbcGuard guard = JdbcGuard.of("orders");
         failEachCall(fault, (faulty, random) -> {
@@ -97,8 +102,8 @@ abstract class FaultContract {
             long token = 5L + random.nextInt(2);
             AtomicInteger told = new AtomicInteger();
             Throwable failure = catchThrowable(() -> {
-                guard.prepare(faulty.source);
-                guard.inTransaction(faulty.source, token, connection -> told.set(writeTwoRows(connection, 10)));
+                guard.prepare(faulty.source());
+                guard.inTransaction(faulty.source(), token, connection -> told.set(writeTwoRows(connection, 10)));
             });
             long rows = database.number("SELECT COUNT(*) FROM written");
             long stored = database.number("SELECT token FROM regente_fencing");
@@ -107,10 +112,10 @@ abstract class FaultContract {
             } else {
                 assertThat(failure).isInstanceOf(SQLException.class);
                 boolean isCommitted =
-                        fault == Fault.LOST_ANSWER && faulty.failed.get(0).equals("commit");
+                        fault == Fault.LOST_ANSWER && faulty.failed().get(0).equals("commit");
                 assertThat(List.of(rows, stored)).containsExactly(isCommitted ? 2L : 0L, isCommitted ? token : 5L);
             }
-            assertThat(catchThrowable(() -> guard.inTransaction(faulty.source, 4, it -> writeTwoRows(it, 20))))
+            assertThat(catchThrowable(() -> guard.inTransaction(faulty.source(), 4, it -> writeTwoRows(it, 20))))
                     .isInstanceOfAny(StaleTokenException.class, SQLException.class);
             assertThat(database.number("SELECT COUNT(*) FROM written")).isEqualTo(rows);
         });
@@ -121,9 +126,9 @@ abstract class FaultContract {
     void sealIsRepeatedAfterConflict() throws Exception {
         failEachCall(Fault.ABORTED, (faulty, random) -> {
             database.execute("UPDATE regente_fencing SET token = 5");
-            Throwable failure = catchThrowable(() -> JdbcGuard.of("orders").seal(faulty.source, 6));
+            Throwable failure = catchThrowable(() -> JdbcGuard.of("orders").seal(faulty.source(), 6));
             // only a conflict inside the transaction is repeated
-            if (faulty.failed.equals(List.of("commit")) || faulty.failed.equals(List.of("executeUpdate"))) {
+            if (faulty.failed().equals(List.of("commit")) || faulty.failed().equals(List.of("executeUpdate"))) {
                 assertThat(failure).isNull();
             }
             assertThat(database.number("SELECT token FROM regente_fencing")).isEqualTo(failure == null ? 6 : 5);
@@ -132,12 +137,12 @@ abstract class FaultContract {
 
     /** Nobody crashes, so that the slot must neither be lost nor run twice, whoever leads afterwards. */
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("faults")
     void slotRunsOnce(Fault fault) throws Exception {
         failEachCall(fault, (faulty, random) -> {
             JobNode.Slots slots = new JobNode.Slots();
             AtomicInteger runs = new AtomicInteger();
-            List<JobNode> nodes = List.of(faulty.source, database.pool).stream()
+            List<JobNode> nodes = List.of(faulty.source(), database.pool).stream()
                     .map(source -> ScheduledJob.of(
                             "job", slots, SlotStore.inDatabase(source), (slot, token) -> runs.incrementAndGet()))
                     .map(job -> new JobNode(random.nextBoolean() ? job.repeatsInterrupted() : job))
@@ -148,13 +153,13 @@ abstract class FaultContract {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("faults")
     void workInTransactionIsCommittedOnce(Fault fault) throws Exception {
         failEachCall(fault, (faulty, random) -> {
             JobNode.Slots slots = new JobNode.Slots();
             AtomicInteger attempts = new AtomicInteger();
             AtomicInteger told = new AtomicInteger();
-            List<JobNode> nodes = List.of(faulty.source, database.pool).stream()
+            List<JobNode> nodes = List.of(faulty.source(), database.pool).stream()
                     .map(source -> new JobNode(ScheduledJob.inTransaction(
                             "job",
                             slots,
@@ -170,7 +175,7 @@ abstract class FaultContract {
             int successes =
                     nodes.stream().mapToInt(node -> node.successes.size()).sum();
             int failures = nodes.get(0).failures.size();
-            assertThat(successes).isBetween(faulty.failed.contains("commit") ? 0 : 1, 1);
+            assertThat(successes).isBetween(faulty.failed().contains("commit") ? 0 : 1, 1);
             assertThat(successes + failures)
                     .as("the listener hears of each attempt")
                     .isGreaterThanOrEqualTo(attempts.get());
@@ -199,10 +204,10 @@ abstract class FaultContract {
     }
 
     @ParameterizedTest
-    @EnumSource
+    @MethodSource("faults")
     void leaseTableAnswersWithWhatItHas(Fault fault) throws Exception {
         failEachCall(fault, (faulty, random) -> {
-            Candidate candidate = join(faulty.source);
+            Candidate candidate = join(faulty.source());
             Candidate rival = new Candidate(database.pool);
             assertThat(rival.membership.id()).isNotEqualTo(candidate.membership.id());
             for (int term = 1; term <= 3; term++) {
@@ -217,7 +222,7 @@ abstract class FaultContract {
                     try {
                         answer = candidate.change(before, attempt == 0 ? wanted : null);
                     } catch (SQLException e) {
-                        assertThat(attempt).isLessThan(faulty.failed.size());
+                        assertThat(attempt).isLessThan(faulty.failed().size());
                     }
                 }
                 assertThat(answer)

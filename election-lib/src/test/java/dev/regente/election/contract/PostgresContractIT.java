@@ -9,8 +9,7 @@ import dev.regente.election.fencing.StaleTokenException;
 import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
-import dev.regente.support.Programs;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Instant;
@@ -25,23 +24,11 @@ import org.junit.jupiter.api.Test;
 class PostgresContractIT extends DatabaseContract {
     private static final String WAITS_FOR_STANDBY = " FROM pg_stat_activity WHERE wait_event = 'SyncRep'";
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
-    /** PostgreSQL refuses to run as root; on Linux its starter then goes through {@code unshare -U} where that is allowed. */
     @BeforeAll
     static void start() throws IOException {
-        try {
-            postgres = EmbeddedPostgres.builder()
-                    .setServerConfig("fsync", "off")
-                    .setServerConfig("synchronous_commit", "on")
-                    .start();
-        } catch (IllegalStateException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
-                Programs.missing("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
-                        + e.getMessage());
-            }
-            throw e;
-        }
+        postgres = Postgres.start("synchronous_commit=on");
     }
 
     @AfterAll
@@ -53,7 +40,7 @@ class PostgresContractIT extends DatabaseContract {
 
     @Override
     String url() {
-        return postgres.getJdbcUrl("postgres", "postgres");
+        return postgres.url();
     }
 
     /** Otherwise a busy server would run one transaction after the other. */

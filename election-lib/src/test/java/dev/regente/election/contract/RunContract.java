@@ -9,6 +9,7 @@ import dev.regente.election.schedule.OpenSlot;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStoreTest;
+import dev.regente.support.FaultyDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -50,9 +51,9 @@ abstract class RunContract {
         ofOld = new FaultyDataSource(database.pool);
         ofNext = new FaultyDataSource(database.pool);
         old = new JobNode(
-                ScheduledJob.of("job", slots, SlotStore.inDatabase(ofOld.source), (slot, token) -> oldWork()));
-        next = new JobNode(
-                ScheduledJob.of("job", slots, SlotStore.inDatabase(ofNext.source), (slot, token) -> begun.add("next")));
+                ScheduledJob.of("job", slots, SlotStore.inDatabase(ofOld.source()), (slot, token) -> oldWork()));
+        next = new JobNode(ScheduledJob.of(
+                "job", slots, SlotStore.inDatabase(ofNext.source()), (slot, token) -> begun.add("next")));
     }
 
     private void oldWork() throws InterruptedException {
@@ -81,8 +82,8 @@ abstract class RunContract {
     @ValueSource(booleans = {false, true})
     void nextRunWaitsForRunOfOldLeader(boolean inTransaction) throws Exception {
         if (inTransaction) {
-            old = new JobNode(
-                    ScheduledJob.inTransaction("job", slots, SlotStore.inDatabase(ofOld.source), (slot, connection) -> {
+            old = new JobNode(ScheduledJob.inTransaction(
+                    "job", slots, SlotStore.inDatabase(ofOld.source()), (slot, connection) -> {
                         // a closed connection releases the row of the slot, and is no proof that the work has ended
                         connection.close();
                         oldWork();
@@ -116,7 +117,7 @@ abstract class RunContract {
     @Test
     void silentInstanceCountsAsDeadAfterItsLimit() throws Exception {
         beginOldRun(SHORT);
-        ofOld.isDown = true;
+        ofOld.setDown(true);
         long began = System.nanoTime();
         await(() -> next.lead(2) == 1);
         assertThat(Duration.ofNanos(System.nanoTime() - began)).isGreaterThanOrEqualTo(SHORT);
@@ -125,18 +126,18 @@ abstract class RunContract {
 
     /** The old leader wakes, and is refused, while the next one repeats its slot. */
     private void replaceExactlyOnceRun() throws Exception {
-        old = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofOld.source), slot -> {
+        old = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofOld.source()), slot -> {
             oldWork();
             commit(slot);
         }));
-        next = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofNext.source), slot -> {
-            ofOld.isDown = false;
+        next = new JobNode(ScheduledJob.exactlyOnce("job", slots, SlotStore.inDatabase(ofNext.source()), slot -> {
+            ofOld.setDown(false);
             mayEnd.countDown();
             run.get();
             commit(slot);
         }));
         beginOldRun(SHORT);
-        ofOld.isDown = true;
+        ofOld.setDown(true);
         await(() -> next.lead(2) == 2);
     }
 
@@ -175,14 +176,14 @@ abstract class RunContract {
     @ValueSource(booleans = {false, true})
     void silenceDoesNotCountWhileTheDatabaseIsAway(boolean isNoticed) throws Exception {
         beginOldRun(SHORT);
-        ofOld.isDown = true;
+        ofOld.setDown(true);
         assertThat(next.lead(2)).isZero();
-        ofNext.isDown = true;
+        ofNext.setDown(true);
         Thread.sleep(SHORT.toMillis() * 2);
         if (isNoticed) {
             assertThat(next.lead(2)).isZero();
         }
-        ofNext.isDown = false;
+        ofNext.setDown(false);
         assertThat(next.lead(3)).isZero();
     }
 
@@ -190,11 +191,11 @@ abstract class RunContract {
     void endOfRunIsStoredByFormerLeaderWhenTheDatabaseIsBack() throws Exception {
         next.job.repeatsInterrupted();
         beginOldRun(NEVER);
-        ofOld.isDown = true;
+        ofOld.setDown(true);
         mayEnd.countDown();
         run.get();
         assertThat(next.lead(2)).isZero();
-        ofOld.isDown = false;
+        ofOld.setDown(false);
         old.follow();
         assertThat(next.lead(2)).isEqualTo(1);
         assertThat(next.successes).doesNotContainAnyElementsOf(old.successes);
@@ -203,8 +204,8 @@ abstract class RunContract {
     @Test
     void workWithoutSlotsWaitsForRunOfOldLeader() throws Exception {
         JobLock ofOldLeader =
-                JobLock.of("job", SlotStore.inDatabase(ofOld.source)).silenceLimit(NEVER);
-        JobLock ofNextLeader = JobLock.of("job", SlotStore.inDatabase(ofNext.source));
+                JobLock.of("job", SlotStore.inDatabase(ofOld.source())).silenceLimit(NEVER);
+        JobLock ofNextLeader = JobLock.of("job", SlotStore.inDatabase(ofNext.source()));
         ofNextLeader.run(() -> true, () -> {});
         AtomicInteger looks = new AtomicInteger();
         ofOldLeader.run(() -> true, () -> assertThatCode(

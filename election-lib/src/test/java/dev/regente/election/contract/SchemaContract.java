@@ -2,6 +2,8 @@ package dev.regente.election.contract;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.AdditionalAnswers.delegatesTo;
+import static org.mockito.Mockito.mock;
 
 import dev.regente.election.Election;
 import dev.regente.election.JdbcRegister;
@@ -50,7 +52,7 @@ abstract class SchemaContract {
     @Test
     void schemaThatTheApplicationLeavesOnConnectionsIsIgnored() throws Exception {
         try (Connection only = database.connect()) {
-            DataSource pool = FaultyDataSource.sharing(only);
+            DataSource pool = Database.sharing(only);
             guard.prepare(pool);
             guard.seal(pool, 50);
             database.switchToTenant(only);
@@ -86,7 +88,8 @@ abstract class SchemaContract {
     @Test
     void guardUsesTheTableOfEachUrlToWhichItIsRouted() throws Exception {
         AtomicReference<DataSource> target = new AtomicReference<>();
-        DataSource routing = FaultyDataSource.routing(target::get);
+        DataSource routing =
+                mock(DataSource.class, call -> delegatesTo(target.get()).answer(call));
         long token = 50;
         for (DataSource tenant : List.of(database.pool, database.tenantPool())) {
             target.set(tenant);
@@ -104,7 +107,7 @@ abstract class SchemaContract {
     void guardWithSchemaPerTenantKeepsTheirTokensApart() throws Exception {
         JdbcGuard perTenant = guard.schemaPerTenant();
         try (Connection only = database.connect()) {
-            DataSource pool = FaultyDataSource.sharing(only);
+            DataSource pool = Database.sharing(only);
             perTenant.prepare(pool);
             perTenant.seal(pool, 50);
             database.switchToTenant(only);

@@ -9,6 +9,7 @@ import dev.regente.election.protocol.RegisterRow;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.support.FaultyDataSource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -66,10 +67,10 @@ abstract class SessionContract {
     void rowThatArrivesJustAfterARefusedWriteIsReplaced() throws Exception {
         FaultyDataSource ofTarget = new FaultyDataSource(database.pool);
         Candidate leader = new Candidate(database.pool);
-        Candidate target = new Candidate(ofTarget.source);
+        Candidate target = new Candidate(ofTarget.source());
         RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
         RegisterRow released = new RegisterRow(1, null, 0, 2);
-        ofTarget.beforeNextQuery = () -> leader.change(held, released);
+        ofTarget.beforeNextQuery(() -> leader.change(held, released));
         assertThat(target.change(released, target.row(2, 3))).isEqualTo(target.row(2, 3));
     }
 
@@ -101,7 +102,7 @@ abstract class SessionContract {
             only.setAutoCommit(autoCommit);
             only.setNetworkTimeout(Runnable::run, 250_000);
             List<Object> before = settings(only);
-            DataSource pool = FaultyDataSource.sharing(only);
+            DataSource pool = Database.sharing(only);
             JdbcGuard guard = JdbcGuard.of("orders");
             JobNode.Slots slots = new JobNode.Slots();
             JobNode node =

@@ -146,7 +146,7 @@ abstract class TransactionContract {
     @Test
     void callersTransactionStaysWhole() throws Exception {
         try (Connection callers = database.connect()) {
-            DataSource aware = FaultyDataSource.sharing(callers);
+            DataSource aware = Database.sharing(callers);
             JdbcGuard guard = JdbcGuard.of("orders");
             guard.prepare(aware);
             JobNode.Slots slots = new JobNode.Slots();

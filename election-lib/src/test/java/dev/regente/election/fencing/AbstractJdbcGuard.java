@@ -3,8 +3,7 @@ package dev.regente.election.fencing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -226,22 +225,13 @@ public abstract class AbstractJdbcGuard {
     /** Connections that fail at every call after a commit. */
     private DataSource failingAfterCommit() {
         AtomicBoolean committed = new AtomicBoolean();
-        return newProxy(DataSource.class, (source, asked, none) -> {
-            Connection real = database().getConnection();
-            return newProxy(Connection.class, (connection, method, arguments) -> {
-                Object result = method.invoke(real, arguments);
-                if (committed.get()) {
-                    throw new SQLException("the line broke");
-                }
-                committed.set(method.getName().equals("commit"));
-                return result;
-            });
+        return JdbcCall.intercept(database(), call -> {
+            Object result = call.proceed();
+            if (call.isOfConnection() && !committed.compareAndSet(false, call.is("commit"))) {
+                throw new SQLException("the line broke");
+            }
+            return result;
         });
-    }
-
-    static <T> T newProxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(
-                Proxy.newProxyInstance(AbstractJdbcGuard.class.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
     /** Work that may throw checked exceptions. */

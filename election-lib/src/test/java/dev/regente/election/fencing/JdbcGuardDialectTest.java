@@ -1,10 +1,10 @@
 package dev.regente.election.fencing;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
+import static org.mockito.Mockito.mock;
+
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,19 +25,13 @@ class JdbcGuardDialectTest {
         }
 
         @Override
-        Object prepared(Connection real, String sql) throws SQLException {
-            PreparedStatement statement = real.prepareStatement(sql);
-            if (!sql.startsWith("UPDATE")) {
-                return statement;
+        Object send(JdbcCall call) throws Throwable {
+            if (!call.is("executeUpdate") || !call.sql().startsWith("UPDATE")) {
+                return call.proceed();
             }
-            return newProxy(PreparedStatement.class, (proxy, method, arguments) -> {
-                if (!method.getName().equals("executeUpdate")) {
-                    return call(method, statement, arguments);
-                }
-                long before = token(real);
-                Object matched = call(method, statement, arguments);
-                return token(real) == before ? 0 : matched;
-            });
+            long before = token(call.connection());
+            Object matched = call.proceed();
+            return token(call.connection()) == before ? 0 : matched;
         }
 
         private long token(Connection connection) throws SQLException {
@@ -75,31 +69,17 @@ class JdbcGuardDialectTest {
 
         @Override
         protected DataSource database() {
-            return newProxy(DataSource.class, (source, asked, none) -> {
-                Connection real = h2.getConnection();
-                return newProxy(Connection.class, (proxy, method, arguments) -> switch (method.getName()) {
-                    case "getMetaData" -> newProxy(DatabaseMetaData.class, (meta, question, nothing) -> product);
-                    case "prepareStatement" -> prepared(real, (String) arguments[0]);
-                    default -> call(method, real, arguments);
-                });
-            });
+            DatabaseMetaData metadata = mock(DatabaseMetaData.class, any -> product);
+            return JdbcCall.intercept(h2, call -> call.is("getMetaData") ? metadata : send(call));
         }
 
-        Object prepared(Connection real, String sql) throws SQLException {
-            return real.prepareStatement(sql);
+        Object send(JdbcCall call) throws Throwable {
+            return call.proceed();
         }
 
         @Override
         protected String identity() {
             return "INT GENERATED ALWAYS AS IDENTITY PRIMARY KEY";
-        }
-
-        static Object call(Method method, Object target, Object... arguments) throws Throwable {
-            try {
-                return method.invoke(target, arguments);
-            } catch (InvocationTargetException e) {
-                throw e.getCause();
-            }
         }
     }
 }

@@ -23,7 +23,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -247,14 +246,6 @@ class TlsIT {
     private void move(TlsFiles fresh, int id) throws Exception {
         Files.move(fresh.key(), directory.resolve("n" + id + ".key"), StandardCopyOption.REPLACE_EXISTING);
         Files.move(fresh.certificate(), directory.resolve("n" + id + ".pem"), StandardCopyOption.REPLACE_EXISTING);
-    }
-
-    @Test
-    void trafficToOtherMachinesIsAllowedWithCertificates() throws Exception {
-        ToyNode far = node(1, credentialsOf(1));
-        far.addresses = new TreeMap<>(addresses);
-        far.addresses.put(NodeId.of(3), new Address("192.0.2.1", 7101));
-        far.start().close();
     }
 
     @Test

@@ -5,14 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Lead;
 import dev.regente.election.schedule.SlotStore.Slot;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.regente.support.JdbcCall;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +20,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.BiFunction;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
@@ -131,46 +127,22 @@ public class SlotStoreTest {
     /** Two nodes take the first slot of a job at the same time, and the pool's connections do not commit by themselves. */
     @Test
     void firstSlotIsTakenOnceWithoutAutoCommit() throws Exception {
-        DataSource database = proxy(DataSource.class, h2("REGULAR"), (name, connection) -> {
-            try {
-                ((Connection) connection).setAutoCommit(false);
-                return connection;
-            } catch (SQLException e) {
-                throw new IllegalStateException(e);
+        DataSource database = JdbcCall.intercept(h2("REGULAR"), call -> {
+            Object result = call.proceed();
+            if (result instanceof Connection connection) {
+                connection.setAutoCommit(false);
             }
+            return result;
         });
         keepsTheLastSlotOfEachJob(SlotStore.inDatabase(database).inTable("by_hand"));
     }
 
     /** MySQL's driver with {@code useAffectedRows=true}: an update that changes nothing returns 0. */
     private static DataSource countsChangedRows(DataSource database) {
-        return proxy(
-                DataSource.class,
-                database,
-                (name, connection) -> proxy(
-                        Connection.class,
-                        connection,
-                        (method, result) -> !(result instanceof PreparedStatement)
-                                ? result
-                                : proxy(
-                                        PreparedStatement.class,
-                                        result,
-                                        (call, rows) -> call.equals("executeUpdate")
-                                                        && result.toString().contains("UPDATE")
-                                                ? (Object) 0
-                                                : rows)));
-    }
-
-    /** Wraps an object, and changes what its methods return. */
-    private static <T> T proxy(Class<T> type, Object real, BiFunction<String, Object, Object> change) {
-        return type.cast(
-                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (any, method, arguments) -> {
-                    try {
-                        return change.apply(method.getName(), method.invoke(real, arguments));
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                }));
+        return JdbcCall.intercept(database, call -> {
+            Object result = call.proceed();
+            return call.is("executeUpdate") && call.sql().contains("UPDATE") ? 0 : result;
+        });
     }
 
     private SQLiteDataSource sqlite() {

@@ -3,14 +3,13 @@ package dev.regente.examples.atm;
 import static dev.regente.examples.kit.Replies.OK;
 import static dev.regente.examples.kit.Replies.refused;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.server.LineServer;
 import dev.regente.examples.kit.server.Passwords;
 import dev.regente.examples.kit.server.TestCluster;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
@@ -22,23 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The same server with a shared PostgreSQL, which this test starts. */
 class AtmPostgresIT {
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     @TempDir
     Path dir;
 
-    /** PostgreSQL does not run as root. On Linux, its starter then uses {@code unshare -U} where that is allowed. */
     @BeforeAll
     static void start() throws IOException {
-        try {
-            postgres = EmbeddedPostgres.builder().start();
-        } catch (IllegalStateException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
-                abort("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
-                        + e.getMessage());
-            }
-            throw e;
-        }
+        postgres = Postgres.start();
     }
 
     @AfterAll
@@ -51,7 +41,7 @@ class AtmPostgresIT {
     @Test
     void operationsAreDoneOnceAndSurviveTheirCoordinator() throws IOException {
         Passwords passwords = new Passwords(4, System::nanoTime);
-        String url = postgres.getJdbcUrl("postgres", "postgres");
+        String url = postgres.url();
         try (TestCluster cluster = new TestCluster(
                         "atm",
                         dir,

@@ -2,8 +2,9 @@ package dev.regente.sales.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
-import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.eclipse.jetty.server.Request;
@@ -13,15 +14,12 @@ import org.junit.jupiter.api.Test;
 /** Responses whose connection has ended. */
 class ExchangeTest {
     /** Fails like a response of Jetty after another thread ended the exchange. */
-    private static final Response GONE = (Response) Proxy.newProxyInstance(
-            ExchangeTest.class.getClassLoader(), new Class<?>[] {Response.class}, (proxy, method, arguments) -> {
-                throw new NullPointerException("stream is null");
-            });
+    private static final Response GONE = mock(Response.class, any -> {
+        throw new NullPointerException("stream is null");
+    });
 
-    private static final Request REQUEST = (Request) Proxy.newProxyInstance(
-            ExchangeTest.class.getClassLoader(),
-            new Class<?>[] {Request.class},
-            (proxy, method, arguments) -> method.getName().equals("getMethod") ? "GET" : null);
+    private static final Request REQUEST =
+            when(mock(Request.class).getMethod()).thenReturn("GET").getMock();
 
     private final Exchange exchange = new Exchange(REQUEST, GONE, null, null);
 

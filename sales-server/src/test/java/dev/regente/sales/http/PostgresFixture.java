@@ -1,13 +1,12 @@
 package dev.regente.sales.http;
 
-import static org.junit.jupiter.api.Assumptions.abort;
-
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.log.LocalLog;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
@@ -17,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class PostgresFixture {
     private static final long TOKEN = 1;
     private static final AtomicInteger SCHEMAS = new AtomicInteger();
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     private PostgresFixture() {}
 
@@ -27,15 +26,9 @@ public final class PostgresFixture {
             return;
         }
         try {
-            postgres = EmbeddedPostgres.builder().start();
+            postgres = Postgres.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        } catch (IllegalStateException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
-                abort("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
-                        + e.getMessage());
-            }
-            throw e;
         }
     }
 
@@ -46,12 +39,12 @@ public final class PostgresFixture {
 
     /** The URL of a new schema. */
     public static String url() {
-        return postgres.getJdbcUrl("postgres", "postgres") + "&currentSchema=" + newSchema();
+        return postgres.url() + "&currentSchema=" + newSchema();
     }
 
     private static String newSchema() {
         String schema = "t" + SCHEMAS.incrementAndGet();
-        try (Connection connection = postgres.getPostgresDatabase().getConnection();
+        try (Connection connection = DriverManager.getConnection(postgres.url());
                 Statement statement = connection.createStatement()) {
             statement.execute("CREATE SCHEMA " + schema);
         } catch (SQLException e) {

@@ -5,9 +5,12 @@ import static dev.regente.support.Await.await;
 import dev.regente.election.Election;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.spring.LeadershipTransfer;
+import dev.regente.support.Await;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -27,7 +30,8 @@ final class Instances implements AutoCloseable {
     final Journal journal = new Journal();
 
     private final Broker broker;
-    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private final List<ConfigurableApplicationContext> started = new CopyOnWriteArrayList<>();
+    private final Runnable endReports = Await.reportOnFailure(this::explainAll);
 
     @EnableAutoConfiguration
     @EnableScheduling
@@ -96,8 +100,18 @@ final class Instances implements AutoCloseable {
         return context.getBean(LeaderElection.class).isLeader();
     }
 
-    /** Transfers the leadership, as soon as the successor is ready. */
-    static void transfer(ConfigurableApplicationContext from, ConfigurableApplicationContext to) {
+    private static boolean hearsLeader(ConfigurableApplicationContext context) {
+        return context.getBean(Election.class).explain().toString().contains("heardMillisAgo");
+    }
+
+    /**
+     * Transfers the leadership, as soon as the successor is ready. First waits until all instances hear the leader, because one that
+     * does not learn of the transfer may be elected instead.
+     */
+    void transfer(ConfigurableApplicationContext from, ConfigurableApplicationContext to) {
+        await("all instances hear the leader", () -> started.stream()
+                .filter(each -> each.isActive() && !each.equals(from))
+                .allMatch(Instances::hearsLeader));
         int target = to.getBean(Election.class).config().self().number();
         await("a transfer", () -> from.getBean(LeadershipTransfer.class)
                 .handOff(target)
@@ -112,8 +126,17 @@ final class Instances implements AutoCloseable {
         return String.valueOf(health);
     }
 
+    private String explainAll() {
+        return started.stream()
+                .filter(ConfigurableApplicationContext::isActive)
+                .flatMap(context -> context.getBeanProvider(Election.class).stream()
+                        .map(election -> context.getEnvironment().getProperty("instance") + ": " + election.explain()))
+                .collect(Collectors.joining("\n"));
+    }
+
     @Override
     public void close() {
+        endReports.run();
         journal.open();
         // the followers first, or each would be elected in turn
         started.stream().filter(each -> each.isActive() && !leads(each)).forEach(ConfigurableApplicationContext::close);

@@ -83,7 +83,7 @@ class KafkaListenerIT extends ListenerContract {
         assertThat(runningContainers(b)).containsExactly("orders-audit");
         assertThat(container(b).getGroupId()).isEqualTo("readers-of-" + instances.queue);
         await(() -> runningContainers(a).size() == 4);
-        Instances.transfer(a, b);
+        instances.transfer(a, b);
         assertThat(runningContainers(a)).containsExactly("orders-audit");
 
         instances.send("1");

@@ -57,12 +57,12 @@ abstract class ListenerContract {
         instances.send("1");
         journal.awaitHandled("1");
         assertThat(List.of(container(b), container(c))).noneMatch(SmartLifecycle::isRunning);
-        Instances.transfer(a, b);
+        instances.transfer(a, b);
 
         // a has led, so it is ready, and this transfer is not refused
         instances.send("slow 2", "3", "4");
         journal.awaitBegin("b: slow 2");
-        checkWaitsForHandler(b, () -> Instances.transfer(b, a));
+        checkWaitsForHandler(b, () -> instances.transfer(b, a));
         journal.awaitHandled("3");
         journal.awaitHandled("4");
 
@@ -143,7 +143,7 @@ abstract class ListenerContract {
                 "spring.kafka.bootstrap-servers=" + nobody,
                 "spring.rabbitmq.addresses=" + nobody);
         await("the container starts", container(a)::isRunning);
-        Instances.transfer(a, instances.start("b", List.of(listener())));
+        instances.transfer(a, instances.start("b", List.of(listener())));
         instances.send("1");
         journal.awaitHandled("1");
     }
@@ -157,11 +157,11 @@ abstract class ListenerContract {
     void checkTransferWaitsForHandlerOfStoppedContainer() throws Exception {
         var a = instances.startLeader("a", List.of(listener()));
         var b = instances.start("b", List.of(listener()));
-        Instances.transfer(a, b);
+        instances.transfer(a, b);
         instances.send("slow 1");
         journal.awaitBegin("b: slow 1");
         container(b).stop(() -> {});
-        checkWaitsForHandler(b, () -> Instances.transfer(b, a));
+        checkWaitsForHandler(b, () -> instances.transfer(b, a));
         assertThat(journal.violations).isEmpty();
     }
 }

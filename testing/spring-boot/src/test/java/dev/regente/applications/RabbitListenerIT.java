@@ -86,7 +86,7 @@ class RabbitListenerIT extends ListenerContract {
         List<Class<?>> beans = List.of(listener(), LateConsumers.class);
         var a = instances.startLeader("a", beans, "spring.rabbitmq.listener.type=direct");
         await("the container starts", container(a)::isRunning);
-        Instances.transfer(a, instances.start("b", List.of(listener())));
+        instances.transfer(a, instances.start("b", List.of(listener())));
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.regente.support;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -11,7 +13,25 @@ import java.util.function.Supplier;
 public final class Await {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
+    private static final List<Supplier<?>> REPORTS = new CopyOnWriteArrayList<>();
+
     private Await() {}
+
+    /**
+     * Adds a report, such as the state of each node, to the message of every wait that fails in this JVM.
+     *
+     * @return removes the report again
+     */
+    public static Runnable reportOnFailure(Supplier<?> report) {
+        REPORTS.add(report);
+        return () -> REPORTS.remove(report);
+    }
+
+    private static AssertionError failure(String problem, Supplier<?> description, Exception cause) {
+        StringBuilder message = new StringBuilder(problem + ": " + description.get());
+        REPORTS.forEach(report -> message.append('\n').append(report.get()));
+        return new AssertionError(message.toString(), cause);
+    }
 
     /** A condition to wait for. */
     @FunctionalInterface
@@ -37,17 +57,16 @@ public final class Await {
             while (!condition.holds()) {
                 long waited = System.nanoTime() - start;
                 if (waited > LIMIT.toNanos()) {
-                    throw new AssertionError(
-                            "still waiting after " + LIMIT.toMinutes() + " minutes: " + description.get());
+                    throw failure("still waiting after " + LIMIT.toMinutes() + " minutes", description, null);
                 }
                 // a long wait asks less often, because a condition may start a process or a query
                 Thread.sleep(Math.min(250, 2 + TimeUnit.NANOSECONDS.toMillis(waited) / 20));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting: " + description.get(), e);
+            throw failure("interrupted while waiting", description, e);
         } catch (Exception e) {
-            throw new AssertionError("the condition threw an exception: " + description.get(), e);
+            throw failure("the condition threw an exception", description, e);
         }
     }
 }

@@ -8,10 +8,11 @@ import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
-import dev.regente.election.spring.InterruptedCalls.Fault;
 import dev.regente.election.testing.FakeElection;
+import dev.regente.support.FaultyDataSource;
+import dev.regente.support.FaultyDataSource.Fault;
 import dev.regente.support.MariaDb;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
@@ -57,7 +58,7 @@ class ExactlyOnceContractIT {
     private static final Duration PERIOD = Duration.ofDays(3650);
     private final Instant due = Schedule.every(PERIOD).next(Instant.now().minus(PERIOD));
 
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
     private static MariaDb mariaDb;
     /** What the job does after its write. */
     private static volatile Consumer<JdbcTemplate> afterWrite;
@@ -109,40 +110,40 @@ class ExactlyOnceContractIT {
         }
 
         @Bean
-        InterruptedCalls calls(@Qualifier("pool") AutoCloseable pool) {
-            return new InterruptedCalls((DataSource) pool);
+        FaultyDataSource calls(@Qualifier("pool") AutoCloseable pool) {
+            return new FaultyDataSource((DataSource) pool);
         }
 
         @Bean
-        SlotStore slots(InterruptedCalls calls) {
-            return SlotStore.inDatabase(calls.source);
+        SlotStore slots(FaultyDataSource calls) {
+            return SlotStore.inDatabase(calls.source());
         }
 
         @Bean
-        PlatformTransactionManager manager(InterruptedCalls calls, ObjectProvider<EntityManagerFactory> entities) {
+        PlatformTransactionManager manager(FaultyDataSource calls, ObjectProvider<EntityManagerFactory> entities) {
             return entities.getIfAvailable() == null
-                    ? new DataSourceTransactionManager(calls.source)
+                    ? new DataSourceTransactionManager(calls.source())
                     : new JpaTransactionManager(entities.getObject());
         }
 
         @Bean
-        Billing billing(InterruptedCalls calls, ObjectProvider<EntityManagerFactory> entities) {
-            return new Billing(calls.source, entities.getIfAvailable());
+        Billing billing(FaultyDataSource calls, ObjectProvider<EntityManagerFactory> entities) {
+            return new Billing(calls.source(), entities.getIfAvailable());
         }
     }
 
     static class WithJpa extends WithJdbc {
         @Bean
-        LocalContainerEntityManagerFactoryBean entities(InterruptedCalls calls) {
+        LocalContainerEntityManagerFactoryBean entities(FaultyDataSource calls) {
             LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
-            factory.setDataSource(calls.source);
+            factory.setDataSource(calls.source());
             factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
             factory.setManagedTypes(PersistenceManagedTypes.of(Invoice.class.getName()));
             return factory;
         }
     }
 
-    private record Instance(FakeElection election, ScheduledJob job, InterruptedCalls calls) {
+    private record Instance(FakeElection election, ScheduledJob job, FaultyDataSource calls) {
         /** Each poll has a new token, which also ends the pause after a failure. */
         void poll(long token) {
             job.runDue(election.lead(token));
@@ -158,7 +159,7 @@ class ExactlyOnceContractIT {
 
     @BeforeAll
     static void startServers(@TempDir Path directory) throws Exception {
-        postgres = PostgresFenceIT.startServer();
+        postgres = Postgres.start();
         mariaDb = MariaDb.start(directory);
     }
 
@@ -173,7 +174,7 @@ class ExactlyOnceContractIT {
     }
 
     private void useDatabase(String name) {
-        url = name.equals("PostgreSQL") ? postgres.getJdbcUrl("postgres", "postgres") : mariaDb.url("test");
+        url = name.equals("PostgreSQL") ? postgres.url() : mariaDb.url("test");
         own = newPool(url);
         jdbc = new JdbcTemplate(own);
         jdbc.execute("DROP TABLE IF EXISTS invoice, regente_slots");
@@ -183,7 +184,7 @@ class ExactlyOnceContractIT {
 
     @AfterEach
     void close() {
-        contexts.forEach(context -> context.getBean(InterruptedCalls.class).reset());
+        contexts.forEach(context -> context.getBean(FaultyDataSource.class).reset());
         contexts.forEach(AnnotationConfigApplicationContext::close);
         if (own != null) {
             own.close();
@@ -197,7 +198,7 @@ class ExactlyOnceContractIT {
         contexts.add(context);
         ScheduledJob job = context.getBean(LeaderOnlyJobs.class).jobs().get(0).job();
         job.runDue(election);
-        return new Instance(election, job, context.getBean(InterruptedCalls.class));
+        return new Instance(election, job, context.getBean(FaultyDataSource.class));
     }
 
     private void makeSlotDue() throws Exception {
@@ -226,7 +227,7 @@ class ExactlyOnceContractIT {
         useDatabase(database);
         Instance old = start(manager, "30ms");
         Instance next = start(manager, "30ms");
-        for (Fault fault : Fault.values()) {
+        for (Fault fault : List.of(Fault.ERROR_BEFORE, Fault.ERROR_AFTER, Fault.PAUSE)) {
             List<String> hits = new ArrayList<>();
             for (String hit; (hit = runWith(fault, hits.size(), old, next)) != null; ) {
                 assertThat(invoices())
@@ -244,13 +245,14 @@ class ExactlyOnceContractIT {
         long oldToken = token++;
         CompletableFuture<Void> poll = CompletableFuture.runAsync(
                 () -> {
-                    old.calls().choose(fault, number);
+                    old.calls().failOnThisThread(fault, number);
                     old.poll(oldToken);
                 },
                 work -> new Thread(work).start());
-        await(() -> poll.isDone() || (fault == Fault.PAUSE && old.calls().hit() != null));
+        await(() ->
+                poll.isDone() || (fault == Fault.PAUSE && !old.calls().failed().isEmpty()));
         pollUntilDone(next);
-        String hit = old.calls().hit();
+        String hit = old.calls().failed().stream().findFirst().orElse(null);
         old.calls().reset();
         poll.get();
         old.job().runDue(old.election());

@@ -1,8 +1,11 @@
 package dev.regente.election.spring;
 
-import java.util.ArrayList;
+import dev.regente.election.Election;
+import dev.regente.support.Await;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.h2.jdbcx.JdbcDataSource;
 import org.springframework.boot.WebApplicationType;
@@ -19,7 +22,8 @@ import org.springframework.core.env.Environment;
 /** Instances of one application in this JVM, which share a new database. */
 final class Instances implements AutoCloseable {
     private final String url = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
-    private final List<ConfigurableApplicationContext> started = new ArrayList<>();
+    private final List<ConfigurableApplicationContext> started = new CopyOnWriteArrayList<>();
+    private final Runnable endReports = Await.reportOnFailure(this::explainAll);
 
     @ImportAutoConfiguration({
         ApplicationAvailabilityAutoConfiguration.class,
@@ -63,8 +67,17 @@ final class Instances implements AutoCloseable {
         return context;
     }
 
+    private String explainAll() {
+        return started.stream()
+                .filter(ConfigurableApplicationContext::isActive)
+                .flatMap(context -> context.getBeanProvider(Election.class).stream()
+                        .map(election -> context.getEnvironment().getProperty("instance") + ": " + election.explain()))
+                .collect(Collectors.joining("\n"));
+    }
+
     @Override
     public void close() {
+        endReports.run();
         started.forEach(ConfigurableApplicationContext::close);
     }
 }

@@ -1,29 +1,16 @@
 package dev.regente.election.spring;
 
-import dev.regente.support.Programs;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import java.io.IOException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 
 class PostgresFenceIT extends FenceContract {
-    private static EmbeddedPostgres postgres;
+    private static Postgres postgres;
 
     @BeforeAll
     static void start() throws IOException {
-        postgres = startServer();
-    }
-
-    static EmbeddedPostgres startServer() throws IOException {
-        try {
-            return EmbeddedPostgres.builder().setServerConfig("fsync", "off").start();
-        } catch (IllegalStateException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
-                Programs.missing("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
-                        + e.getMessage());
-            }
-            throw e;
-        }
+        postgres = Postgres.start();
     }
 
     @AfterAll
@@ -35,7 +22,7 @@ class PostgresFenceIT extends FenceContract {
 
     @Override
     String url() {
-        return postgres.getJdbcUrl("postgres", "postgres");
+        return postgres.url();
     }
 
     @Override

@@ -2,9 +2,10 @@ package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.when;
 
 import dev.regente.election.testing.FakeElection;
-import java.lang.reflect.Proxy;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,21 +20,13 @@ class SlotDatabaseTest {
     private static final List<String> ASKED = new ArrayList<>();
 
     /** Returns a database that notes its name and fails. */
-    private static DataSource database(String name) {
-        return (DataSource) Proxy.newProxyInstance(
-                SlotDatabaseTest.class.getClassLoader(),
-                new Class<?>[] {DataSource.class},
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("getConnection")) {
-                        ASKED.add(name);
-                        throw new SQLException("for the test");
-                    }
-                    return switch (method.getName()) {
-                        case "equals" -> proxy == arguments[0];
-                        case "hashCode" -> name.hashCode();
-                        default -> name;
-                    };
-                });
+    private static DataSource database(String name) throws SQLException {
+        DataSource database = mock(DataSource.class, name);
+        when(database.getConnection()).then(call -> {
+            ASKED.add(name);
+            throw new SQLException("for the test");
+        });
+        return database;
     }
 
     static class Job {
@@ -44,12 +37,12 @@ class SlotDatabaseTest {
 
     static class Two {
         @Bean
-        DataSource archive() {
+        DataSource archive() throws SQLException {
             return database("archive");
         }
 
         @Bean
-        DataSource orders() {
+        DataSource orders() throws SQLException {
             return database("orders");
         }
 
@@ -63,7 +56,7 @@ class SlotDatabaseTest {
         @Bean
         @Primary
         @Override
-        DataSource orders() {
+        DataSource orders() throws SQLException {
             return database("orders");
         }
     }

@@ -1,10 +1,8 @@
 package dev.regente.election.spring;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.function.BiConsumer;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
@@ -20,30 +18,14 @@ final class WatchedDatabase extends DriverManagerDataSource {
     @Override
     public Connection getConnection() throws SQLException {
         Connection real = super.getConnection();
-        return (Connection) watch(Connection.class, real, real, "commit");
+        return JdbcCall.intercept(real, call -> {
+            if (call.name().startsWith("execute") || call.is("commit")) {
+                listener.accept(real, call.is("commit") ? "commit" : call.sql());
+            }
+            return call.proceed();
+        });
     }
 
     @Override
     public void setLoginTimeout(int seconds) {}
-
-    private Object watch(Class<?> type, Object target, Connection connection, String prepared) {
-        return Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
-                    String name = method.getName();
-                    String sql = arguments != null && arguments[0] instanceof String text ? text : prepared;
-                    if (name.equals("equals")) {
-                        return proxy == arguments[0];
-                    } else if (name.startsWith("execute") || name.equals("commit")) {
-                        listener.accept(connection, sql);
-                    }
-                    try {
-                        Object result = method.invoke(target, arguments);
-                        return Statement.class.isAssignableFrom(method.getReturnType())
-                                ? watch(method.getReturnType(), result, connection, sql)
-                                : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
-    }
 }

@@ -1,7 +1,6 @@
 package dev.regente.drill;
 
-import dev.regente.support.Programs;
-import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
+import dev.regente.support.Postgres;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -11,9 +10,9 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 /** A new PostgreSQL server for one drill. All that the drill measures is read here, and nothing is taken from the instances' word. */
 final class BillingDatabase implements AutoCloseable {
-    private final EmbeddedPostgres server = startServer();
-    private final SingleConnectionDataSource connection =
-            new SingleConnectionDataSource(server.getJdbcUrl("postgres", "postgres"), true);
+    private final Postgres server =
+            Postgres.start("shared_preload_libraries=pg_stat_statements", "track_commit_timestamp=on");
+    private final SingleConnectionDataSource connection = new SingleConnectionDataSource(server.url(), true);
     private final JdbcTemplate jdbc = new JdbcTemplate(connection);
 
     /** A committed row of the billing table. */
@@ -30,25 +29,9 @@ final class BillingDatabase implements AutoCloseable {
         jdbc.execute(tool.table);
     }
 
-    private static EmbeddedPostgres startServer() throws IOException {
-        try {
-            return EmbeddedPostgres.builder()
-                    .setServerConfig("listen_addresses", "127.0.0.1")
-                    .setServerConfig("shared_preload_libraries", "pg_stat_statements")
-                    .setServerConfig("track_commit_timestamp", "on")
-                    .start();
-        } catch (IllegalStateException e) {
-            if ("root".equals(System.getProperty("user.name"))) {
-                Programs.missing("PostgreSQL does not run as root, and this system does not allow 'unshare -U': "
-                        + e.getMessage());
-            }
-            throw e;
-        }
-    }
-
     /** Returns the URL for an instance, whose connections then carry its name. */
     String urlFor(String instance) {
-        return "jdbc:postgresql://127.0.0.1:" + server.getPort() + "/postgres?ApplicationName=" + instance;
+        return "jdbc:postgresql://127.0.0.1:" + server.port() + "/postgres?ApplicationName=" + instance;
     }
 
     /** Returns the invoices in the order of their commits. */

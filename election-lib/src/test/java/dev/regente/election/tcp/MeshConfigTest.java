@@ -1,0 +1,60 @@
+package dev.regente.election.tcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.security.CredentialSource;
+import dev.regente.election.security.SharedKeyFile;
+import dev.regente.election.security.TlsFiles;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which addresses a node may use. No socket is opened and no file is read. */
+class MeshConfigTest {
+    private static final Path FILE = Path.of("unread");
+    private static final Map<String, CredentialSource> CREDENTIALS =
+            Map.of("key", new SharedKeyFile(FILE), "certificates", new TlsFiles(FILE, FILE, FILE, null));
+
+    @ParameterizedTest
+    @CsvSource({
+        "127.0.0.1, plaintext,",
+        "127.0.0.1, key,",
+        "127.0.0.1, certificates,",
+        "192.0.2.1, plaintext, the traffic is not encrypted",
+        "192.0.2.1, key, the key proves who speaks and hides nothing",
+        "192.0.2.1, certificates,",
+        "192.0.2.1, insecure,"
+    })
+    void trafficToOtherMachinesNeedsCertificatesOrConsent(String host, String protection, String refusal)
+            throws Exception {
+        MeshConfig config = new MeshConfig(
+                "orders",
+                NodeId.of(1),
+                new Address("127.0.0.1", 7101),
+                Map.of(),
+                1,
+                1,
+                Map.of(),
+                "",
+                List.of(),
+                protection.equals("insecure"),
+                Optional.ofNullable(CREDENTIALS.get(protection)),
+                MeshConfig.Times.DEFAULT);
+        InetAddress resolved = InetAddress.getByName(host);
+
+        Throwable thrown = catchThrowable(() -> config.checkAddress(NodeId.of(2), new Address(host, 7102), resolved));
+
+        assertThat(config.permits(resolved)).isEqualTo(refusal == null);
+        if (refusal == null) {
+            assertThat(thrown).isNull();
+        } else {
+            assertThat(thrown).isInstanceOf(MeshException.class).hasMessageContainingAll(host, refusal);
+        }
+    }
+}

@@ -1,0 +1,179 @@
+package dev.regente.support;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import javax.sql.DataSource;
+
+/** Wraps a connection pool, numbers the JDBC calls that may reach the server, and fails or pauses those that a test has chosen. */
+public final class FaultyDataSource {
+    private static final Set<String> NUMBERED =
+            Set.of("getConnection", "execute", "executeQuery", "executeUpdate", "commit", "rollback", "setAutoCommit");
+
+    /** What happens to a chosen call. A chosen {@code getConnection} that does not pause always fails before it is carried out. */
+    public enum Fault {
+        /** It throws, and is not carried out. */
+        ERROR_BEFORE,
+        /** It is carried out and then throws; the connection stays usable. */
+        ERROR_AFTER,
+        /** It is carried out, and the connection breaks before the answer. */
+        LOST_ANSWER,
+        /** The database rolls the transaction back, as after a deadlock. */
+        ABORTED,
+        /** It waits until {@link #reset}, and so do the calls of all other threads, as in a paused process. */
+        PAUSE
+    }
+
+    private final DataSource source;
+    private final List<String> failed = new CopyOnWriteArrayList<>();
+    private final AtomicInteger borrowed = new AtomicInteger();
+    private final Set<Connection> broken = ConcurrentHashMap.newKeySet();
+    private final AtomicReference<Callable<?>> beforeNextQuery = new AtomicReference<>();
+
+    private volatile boolean isDown;
+    private volatile CountDownLatch pause = new CountDownLatch(0);
+
+    private Fault fault;
+    private Set<Integer> chosen = Set.of();
+    /** The only thread whose calls are numbered, or null for all threads. */
+    private Thread thread;
+
+    private int nextNumber;
+
+    /** Wraps a pool that hands out a new {@code Connection} object each time, as HikariCP does. */
+    public FaultyDataSource(DataSource pool) {
+        source = JdbcCall.intercept(pool, this::intercept);
+    }
+
+    /** Returns the {@code DataSource} to give to the code under test. */
+    public DataSource source() {
+        return source;
+    }
+
+    /** Chooses the calls with these numbers, counted from 0 from now on, on all threads. */
+    public synchronized void fail(Fault how, Set<Integer> numbers) {
+        fault = how;
+        chosen = numbers;
+        thread = null;
+        nextNumber = 0;
+    }
+
+    /** Chooses one call of the current thread, counted from 0 from now on. */
+    public synchronized void failOnThisThread(Fault how, int number) {
+        fail(how, Set.of(number));
+        thread = Thread.currentThread();
+    }
+
+    /** Chooses no more calls, forgets those that have failed, and ends a pause. */
+    public synchronized void reset() {
+        chosen = Set.of();
+        failed.clear();
+        pause.countDown();
+    }
+
+    /** Returns the method names of the chosen calls that have been made. */
+    public List<String> failed() {
+        return List.copyOf(failed);
+    }
+
+    /** Returns the number of connections that have not been closed. */
+    public int borrowed() {
+        return borrowed.get();
+    }
+
+    /** Refuses new connections, or allows them again. */
+    public void setDown(boolean down) {
+        isDown = down;
+    }
+
+    /** Runs an action once, just before the next query, to stand for another process. */
+    public void beforeNextQuery(Callable<?> action) {
+        beforeNextQuery.set(action);
+    }
+
+    private Object intercept(JdbcCall call) throws Throwable {
+        if (call.isOfDataSource()) {
+            return call.is("getConnection") ? connect(call) : call.proceed();
+        }
+        if (call.is("abort")) {
+            // the pool keeps the real connection, and rolls it back
+            broken.add(call.connection());
+            return null;
+        }
+        if (call.isOfConnection() && call.is("close") && !call.connection().isClosed()) {
+            borrowed.decrementAndGet();
+        }
+        return NUMBERED.contains(call.name()) ? send(call) : call.proceed();
+    }
+
+    private Object connect(JdbcCall call) throws Throwable {
+        if (isDown || awaitTurn(call) != null) {
+            throw new SQLException("no connection, for the test", "08001");
+        }
+        Object connection = call.proceed();
+        borrowed.incrementAndGet();
+        return connection;
+    }
+
+    private Object send(JdbcCall call) throws Throwable {
+        if (broken.contains(call.connection())) {
+            throw new SQLException("the connection is closed, for the test", "08003");
+        }
+        Callable<?> action = call.is("executeQuery") ? beforeNextQuery.getAndSet(null) : null;
+        if (action != null) {
+            action.call();
+        }
+        Fault how = awaitTurn(call);
+        if (how == null) {
+            return call.proceed();
+        }
+        if (how == Fault.LOST_ANSWER) {
+            broken.add(call.connection());
+        }
+        if (how == Fault.LOST_ANSWER || how == Fault.ERROR_AFTER) {
+            call.proceed();
+            throw new SQLException("the answer is lost, for the test", "08006");
+        }
+        if (how == Fault.ABORTED && !call.connection().getAutoCommit()) {
+            abortTransaction(call.connection());
+        }
+        throw new SQLException("an error, for the test", how == Fault.ABORTED ? "40001" : "HY000");
+    }
+
+    /** Numbers a call, and waits while the process is paused. Returns how the call fails, or null if it does not. */
+    private Fault awaitTurn(JdbcCall call) throws InterruptedException {
+        Fault how = number(call);
+        pause.await();
+        return how == Fault.PAUSE ? null : how;
+    }
+
+    private synchronized Fault number(JdbcCall call) {
+        boolean isNumbered = thread == null || thread.equals(Thread.currentThread());
+        if (!isNumbered || !chosen.contains(nextNumber++)) {
+            return null;
+        }
+        if (fault == Fault.PAUSE) {
+            pause = new CountDownLatch(1);
+        }
+        failed.add(call.name());
+        return fault;
+    }
+
+    /** PostgreSQL keeps an aborted transaction open and refuses its further statements, so it must raise the error itself. */
+    private static void abortTransaction(Connection connection) throws SQLException {
+        if (connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("DO 'BEGIN RAISE serialization_failure; END'");
+            }
+        }
+        connection.rollback();
+    }
+}

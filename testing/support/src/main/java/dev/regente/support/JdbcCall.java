@@ -1,0 +1,99 @@
+package dev.regente.support;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.Statement;
+import javax.sql.DataSource;
+
+/** A call of a {@code DataSource}, of one of its connections, or of one of their statements, which a test has intercepted. */
+public final class JdbcCall {
+    private final Object target;
+    private final Method method;
+    private final Object[] arguments;
+    private final Connection connection;
+    private final String sql;
+
+    /** Decides what becomes of each call. Runs on the caller's thread, and may block. */
+    @FunctionalInterface
+    public interface Interceptor {
+        /** Returns the result of the call; that of {@link JdbcCall#proceed} leaves it unchanged. */
+        Object intercept(JdbcCall call) throws Throwable;
+    }
+
+    private JdbcCall(Object target, Method method, Object[] arguments, Connection connection, String prepared) {
+        this.target = target;
+        this.method = method;
+        this.arguments = arguments;
+        this.connection = connection;
+        this.sql = arguments != null && arguments[0] instanceof String text ? text : prepared;
+    }
+
+    /** Returns a {@code DataSource} whose calls, and those of its connections and statements, go to the interceptor. */
+    public static DataSource intercept(DataSource source, Interceptor interceptor) {
+        return (DataSource) wrap(DataSource.class, source, null, "", interceptor);
+    }
+
+    /** Returns a connection whose calls, and those of its statements, go to the interceptor. */
+    public static Connection intercept(Connection connection, Interceptor interceptor) {
+        return (Connection) wrap(Connection.class, connection, connection, "", interceptor);
+    }
+
+    private static Object wrap(
+            Class<?> type, Object target, Connection connection, String prepared, Interceptor interceptor) {
+        return Proxy.newProxyInstance(
+                JdbcCall.class.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> {
+                    JdbcCall call = new JdbcCall(target, method, arguments, connection, prepared);
+                    if (method.getDeclaringClass() == Object.class) {
+                        return call.is("equals") ? proxy == arguments[0] : call.proceed();
+                    }
+                    Object result = interceptor.intercept(call);
+                    if (call.isOfDataSource() && result instanceof Connection opened) {
+                        return intercept(opened, interceptor);
+                    }
+                    return Statement.class.isAssignableFrom(method.getReturnType())
+                            ? wrap(method.getReturnType(), result, connection, call.sql, interceptor)
+                            : result;
+                });
+    }
+
+    /** Returns the name of the called method. */
+    public String name() {
+        return method.getName();
+    }
+
+    /** Whether the called method has this name. */
+    public boolean is(String name) {
+        return name().equals(name);
+    }
+
+    /** Whether this is a call of the {@code DataSource} itself. */
+    public boolean isOfDataSource() {
+        return connection == null;
+    }
+
+    /** Whether this is a call of a connection. */
+    public boolean isOfConnection() {
+        return target instanceof Connection;
+    }
+
+    /** Returns the driver's connection, whose calls are not intercepted; null for a call of the {@code DataSource}. */
+    public Connection connection() {
+        return connection;
+    }
+
+    /** Returns the SQL that the call prepares or executes, or the empty string. */
+    public String sql() {
+        return sql;
+    }
+
+    /** Carries out the call, and returns or throws what the driver does. */
+    public Object proceed() throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+}
