@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "validate",
         description = "Has TLC check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
-                + " are, 1 if one is rejected or violates a property, 2 if the input is wrong or a run has a fault"
-                + " that the model lacks.")
+                + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
+                + " that the model lacks, or no run needs a step of the model.")
 final class ValidateCommand extends SimSubcommand {
     private static final int EXPLAINED_RUNS = 3;
 
@@ -77,6 +77,11 @@ final class ValidateCommand extends SimSubcommand {
         }
         if (!mapping.hasNext()) {
             warn(List.of("the model has no action Next, so nothing checks that the mapping's steps are the model's"));
+        }
+        if (mappingFile != null && !mapping.comparesState()) {
+            warn(List.of(
+                    "the mapping never compares the kernel's state with the model's, so a wrong state is not noticed;"
+                            + " let Matches read e.state"));
         }
         List<Validation.Verdict> verdicts;
         try (ProgressLine progress = new ProgressLine(err())) {
@@ -145,6 +150,8 @@ final class ValidateCommand extends SimSubcommand {
             } else if (verdict.result() == Validation.Result.INCOMPLETE) {
                 incomplete++;
                 out.println(verdict.name() + ": NOT CHECKED " + lines.get(0));
+            } else if (verdict.result() == Validation.Result.VACUOUS && ++incomplete <= EXPLAINED_RUNS) {
+                out.println(verdict.name() + ": NOT CHECKED: " + lines.get(0));
             }
             if (verdict.violation() != null) {
                 violated = true;

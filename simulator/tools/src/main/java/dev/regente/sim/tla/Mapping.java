@@ -9,12 +9,16 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -42,6 +46,11 @@ public record Mapping(
     private static final Pattern TOKEN = Pattern.compile("\\(\\*|\\*\\)|\\\\\\*|\"[^\"*\\n]*\"|(?s:.)");
     private static final Pattern IMPORTS =
             Pattern.compile("(?<!==\\s{0,40}|LOCAL\\s{1,9})\\b(?:EXTENDS|INSTANCE)\\s+(\\w+(?:\\s*,\\s*\\w+){0,99})");
+
+    /** The head of a definition at the start of a line; those of a {@code LET} are indented. */
+    private static final Pattern DEFINITION = Pattern.compile("(?m)^(?:LOCAL +)?(\\w+) *(?:[(\\[][^=\\n]*)?==");
+
+    private static final Pattern STATE = Pattern.compile("\\.\\s*state\\b");
 
     /** Reads a user's mapping, its {@code .cfg} file, and the modules beside it. */
     public static Mapping read(Path file) throws IOException {
@@ -82,18 +91,44 @@ public record Mapping(
 
     /** Whether the mapping, or a module that it extends, has a definition that begins as this pattern says. */
     boolean defines(String pattern) {
-        Pattern definition = Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern);
+        return Pattern.compile("(?<!LOCAL\\s{1,9})\\b" + pattern)
+                .matcher(allCode())
+                .find();
+    }
+
+    /** Returns the code of the mapping and of the modules that it extends. */
+    private String allCode() {
         List<String> modules = new ArrayList<>(List.of(module));
+        StringBuilder all = new StringBuilder();
         for (int i = 0; i < modules.size(); i++) {
             String code = code(files.getOrDefault(modules.get(i) + ".tla", ""));
-            if (definition.matcher(code).find()) {
-                return true;
-            }
+            all.append(code).append('\n');
             IMPORTS.matcher(code)
                     .results()
                     .flatMap(found -> Stream.of(found.group(1).split("\\s*,\\s*")))
                     .filter(other -> !modules.contains(other))
                     .forEach(modules::add);
+        }
+        return all.toString();
+    }
+
+    /** Whether {@code Matches} or {@code Step}, or a definition that they use, reads the field {@code state} of an event. */
+    public boolean comparesState() {
+        String code = allCode();
+        List<MatchResult> heads = DEFINITION.matcher(code).results().toList();
+        Map<String, String> bodies = new TreeMap<>();
+        for (int i = 0; i < heads.size(); i++) {
+            int end = i + 1 < heads.size() ? heads.get(i + 1).start() : code.length();
+            bodies.merge(heads.get(i).group(1), code.substring(heads.get(i).end(), end), String::concat);
+        }
+        Set<String> seen = new TreeSet<>(List.of("Matches", "Step"));
+        Deque<String> unread = new ArrayDeque<>(seen);
+        while (!unread.isEmpty()) {
+            String body = bodies.getOrDefault(unread.pop(), "");
+            if (STATE.matcher(body).find()) {
+                return true;
+            }
+            Stream.of(body.split("\\W+")).filter(seen::add).forEach(unread::add);
         }
         return false;
     }

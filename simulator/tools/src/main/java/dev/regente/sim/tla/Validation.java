@@ -35,7 +35,9 @@ public final class Validation {
         /** One of its events is no step of the model. */
         REJECTED,
         /** It is a behaviour of the model up to a fault that the model does not describe. */
-        INCOMPLETE
+        INCOMPLETE,
+        /** It matches, but no run of the validation needed a step of the model, so the match says nothing. */
+        VACUOUS
     }
 
     /**
@@ -106,7 +108,22 @@ public final class Validation {
             verdicts.add(verdict(runs.get(i), progress.get(i)));
             extraSteps = unquoted(progress.get(i).group(5)).replace("\"", "");
         }
-        return verdicts;
+        if (verdicts.stream().anyMatch(verdict -> verdict.result() != Result.REJECTED && verdict.steps() > 0)) {
+            return verdicts;
+        }
+        return verdicts.stream().map(Validation::withoutSteps).toList();
+    }
+
+    private static Verdict withoutSteps(Verdict verdict) {
+        return verdict.result() == Result.ACCEPTED
+                ? new Verdict(
+                        verdict.name(),
+                        Result.VACUOUS,
+                        verdict.events(),
+                        0,
+                        List.of("the model took no step"),
+                        verdict.violation())
+                : verdict;
     }
 
     /** The names of the mapping's {@code ExtraSteps} that the check has taken; empty if all steps were those of {@code Next}. */

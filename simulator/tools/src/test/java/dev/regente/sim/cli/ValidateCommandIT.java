@@ -95,8 +95,8 @@ class ValidateCommandIT extends CommandTest {
             Ones    # n' = n + 1 # k = 1 #                                           # 0 # explain them: 2
             Ones    # n' = n + 2 # k = 1 #                                           # 1 # no step of Next
             Ones    # n' = n + 2 # k = 1 # ExtraSteps(e, k) == [Two |-> n' = n + 2]  # 0 # the mapping declares: Two
-            Ones    # n' = n + 1 # TRUE  #                                           # 0 # warning: the model need not move
-            Ones    # n' = n     # k = 1 #                                           # 0 # warning: the model need not move
+            Ones    # n' = n + 1 # TRUE  #                                           # 2 # 0 of 1 runs accepted
+            Ones    # n' = n     # k = 1 #                                           # 2 # 0 of 1 runs accepted
             Counter # n' = n + 2 # k = 1 #                                           # 0 # warning: the model has no action Next
             """)
     void verdictIsNeverEmptyInSilence(String model, String step, String matches, String extra, int status, String said)
@@ -109,7 +109,9 @@ class ValidateCommandIT extends CommandTest {
                 .isEqualTo(status);
 
         assertThat(out + "" + err).contains(said);
-        assertThat(err.toString().contains("warning")).isEqualTo(said.contains("warning"));
+        assertThat(err.toString()).contains("warning: the mapping never compares the kernel's state");
+        assertThat(err.toString().contains("warning: the model need not move")).isEqualTo(status == 2);
+        assertThat(err.toString().contains("warning: the model has no")).isEqualTo(said.contains("warning"));
     }
 
     @ParameterizedTest
