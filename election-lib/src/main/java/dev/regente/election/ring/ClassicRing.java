@@ -22,6 +22,9 @@ import java.util.TreeSet;
 public abstract class ClassicRing extends ClassicKernel {
     private static final String HOP = "HOP-";
 
+    /** The most hops that a node without peers lets a message make to itself; each is a nested call. */
+    private static final int MOST_LAPS_ALONE = 64;
+
     /** Asks a node to hold an election now. */
     public record Start() implements Ask {}
 
@@ -98,8 +101,23 @@ public abstract class ClassicRing extends ClassicKernel {
                     message.ids().size());
             return;
         }
+        if ((message.hopsLeft() == 0 || message.hopsLeft() > MOST_LAPS_ALONE) && isAlone()) {
+            // the message would return again and again, because the node that ends its lap is gone
+            explain("ring-broken", "type", message.type(), "tried", successors);
+            if (mayLead()) {
+                startElection();
+            }
+            return;
+        }
         int hopsLeft = Math.max(0, message.hopsLeft() - 1);
         sendToSuccessor(new RingMessage(message.kind(), 0, hopsLeft, message.node(), ids));
+    }
+
+    /** Whether the connections to all other nodes have closed, so that each message is back at once. */
+    private boolean isAlone() {
+        return settings.hopNanos() != 0
+                && successors.size() == settings.order().size() - 1
+                && disconnected.containsAll(successors);
     }
 
     /** Sends a message to the next node that acknowledges it; to this one if the ring has no other. */

@@ -167,7 +167,7 @@ public final class Algorithms {
     /** A majority confirms the leader. Nodes start an election at time 0 only if the scenario says so. */
     private static SimulatedAlgorithm majority(
             String name, String description, Function<Setting, ? extends Kernel<?>> kernel) {
-        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.OWN_IDENTITY);
+        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
         return new PaperAlgorithm(
                 name,
                 description,

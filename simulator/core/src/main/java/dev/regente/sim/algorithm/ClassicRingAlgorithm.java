@@ -12,6 +12,7 @@ import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -40,6 +41,35 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     }
 
     @Override
+    public boolean keepsConnections() {
+        return true;
+    }
+
+    private static boolean isFaultFree(Scenario scenario) {
+        return scenario.cluster().heartbeatNanos() == 0
+                && scenario.cluster().down().isEmpty()
+                && scenario.faults().isEmpty();
+    }
+
+    /** A ring that skips nodes is only as right as its suspicions: those of an oracle, or those of its timeouts. */
+    @Override
+    public Map<String, Set<Assumption>> claims(Scenario scenario) {
+        if (isFaultFree(scenario)) {
+            return claims;
+        }
+        Map<String, Set<Assumption>> skipping = new TreeMap<>();
+        claims.forEach((property, assumptions) -> {
+            Set<Assumption> all = EnumSet.of(Assumption.ACCURATE_DETECTOR);
+            all.addAll(assumptions);
+            if (!scenario.cluster().detector().oracle()) {
+                all.addAll(List.of(Assumption.SYNCHRONY, Assumption.CLOCK_BOUND));
+            }
+            skipping.put(property, all);
+        });
+        return skipping;
+    }
+
+    @Override
     public Program program(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean oracle = cluster.detector().oracle();
@@ -47,9 +77,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
             throw new ScenarioException(name + " without failure detector (cluster.heartbeat: off) has no use for"
                     + " cluster.detector; give it a heartbeat");
         }
-        boolean faultFree = cluster.heartbeatNanos() == 0
-                && cluster.down().isEmpty()
-                && scenario.faults().isEmpty();
+        boolean faultFree = isFaultFree(scenario);
         Map<NodeId, NodeId> successors = new TreeMap<>();
         for (int i = 0; i < cluster.ids().size(); i++) {
             successors.put(

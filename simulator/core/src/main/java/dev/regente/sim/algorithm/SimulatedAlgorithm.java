@@ -45,8 +45,18 @@ public interface SimulatedAlgorithm {
      */
     Map<String, Set<Assumption>> claims();
 
+    /** Returns the claims in this scenario, whose settings may make the algorithm rely on more than its paper does. */
+    default Map<String, Set<Assumption>> claims(Scenario scenario) {
+        return claims();
+    }
+
     /** Whether the kernels use an oracle that reports which nodes are down ({@code cluster.detector}). */
     boolean takesDetector();
+
+    /** Whether the kernels learn that a connection has closed, even without an oracle. */
+    default boolean keepsConnections() {
+        return false;
+    }
 
     /** Returns what the algorithm adds to the final report, such as {@code phases}. */
     default Map<String, Object> report(World world) {

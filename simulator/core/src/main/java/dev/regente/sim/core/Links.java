@@ -191,11 +191,13 @@ final class Links {
         return waiting.size() - held.size();
     }
 
-    /** Adds a cut to one direction; whether the two ends notice is drawn. */
-    void cut(SimNode from, SimNode to) {
+    /** Adds a cut to one direction; unless it is silent, whether the two ends notice is drawn. */
+    void cut(SimNode from, SimNode to, boolean silent) {
         from.links.of(from, to).cuts++;
-        maybeHintDown(from, to);
-        maybeHintDown(to, from);
+        if (!silent) {
+            maybeHintDown(from, to);
+            maybeHintDown(to, from);
+        }
     }
 
     /** Removes one cut of a direction. */

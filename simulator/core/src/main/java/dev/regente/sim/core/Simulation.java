@@ -302,7 +302,12 @@ public final class Simulation implements World {
      * Cuts one direction of a link; messages in transit are lost. Cuts add up, and each needs its own {@link #heal}.
      */
     public void cut(NodeId from, NodeId to) {
-        engine.links.cut(engine.nodes.existing(from), engine.nodes.existing(to));
+        cut(from, to, false);
+    }
+
+    /** Cuts like {@link #cut(NodeId, NodeId)}; a silent cut closes no connection. */
+    public void cut(NodeId from, NodeId to, boolean silent) {
+        engine.links.cut(engine.nodes.existing(from), engine.nodes.existing(to), silent);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "cut " + from + "->" + to);
     }
 
@@ -314,7 +319,12 @@ public final class Simulation implements World {
 
     /** Cuts both directions between nodes that share no group; a node in no group keeps all its links. */
     public void partition(List<List<NodeId>> groups) {
-        betweenGroups(groups, engine.links::cut);
+        partition(groups, false);
+    }
+
+    /** Cuts like {@link #partition(List)}; a silent partition closes no connection. */
+    public void partition(List<List<NodeId>> groups, boolean silent) {
+        betweenGroups(groups, (from, to) -> engine.links.cut(from, to, silent));
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "partition " + groups);
     }
 

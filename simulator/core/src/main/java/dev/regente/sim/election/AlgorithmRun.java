@@ -28,6 +28,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     private final SimulatedAlgorithm algorithm;
     private final Program program;
+    private final Map<String, Set<Assumption>> claims;
     private final LeaderView view;
     private final Map<String, Purpose> purposes = new TreeMap<>();
     private final Map<String, Mean> measured = new TreeMap<>();
@@ -52,6 +53,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
         this.clients = clients;
         this.algorithm = algorithm;
         this.program = algorithm.program(scenario);
+        this.claims = algorithm.claims(scenario);
         this.view = new LeaderView(scenario.cluster().initialLeader());
         this.warmUpNanos = scenario.warmUpNanos();
     }
@@ -73,9 +75,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public List<Checker> checkers() {
-        return algorithm.claims().containsKey("one-leader-per-term")
-                ? List.of(this, new ElectionChecks(false))
-                : List.of(this);
+        return claims.containsKey("one-leader-per-term") ? List.of(this, new ElectionChecks(false)) : List.of(this);
     }
 
     @Override
@@ -102,7 +102,7 @@ public final class AlgorithmRun implements SystemRun, Checker {
 
     @Override
     public Optional<Map<String, Set<Assumption>>> claims() {
-        return Optional.of(algorithm.claims());
+        return Optional.of(claims);
     }
 
     @Override

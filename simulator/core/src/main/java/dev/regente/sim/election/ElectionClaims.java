@@ -51,18 +51,21 @@ public final class ElectionClaims {
                     Assumption.NO_RESTART,
                     Assumption.OWN_IDENTITY,
                     Assumption.CLOCK_BOUND);
+            claims.put("agreed-leader", EnumSet.copyOf(crashStop));
+            crashStop.add(Assumption.ACCURATE_DETECTOR);
             claims.put("one-leader-at-a-time", crashStop);
-            claims.put("agreed-leader", crashStop);
+
             return claims;
         }
-        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.ALL_RULES);
+        Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES);
         claims.put("one-leader-per-term", safe);
         claims.put("tokens-only-grow", safe);
         claims.put("acks-only-grow", safe);
         claims.put("ended-lead-stays-ended", safe);
         claims.put("own-record", EnumSet.of(Assumption.OWN_IDENTITY));
         if (safety == SafetyLevel.LEASED) {
-            Set<Assumption> leased = EnumSet.of(Assumption.HONEST_DISK, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
+            Set<Assumption> leased = EnumSet.of(
+                    Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
             claims.put("one-leader-at-a-time", leased);
             // tokens grow in the order of activation only as long as leads do not overlap
             claims.put("tokens-only-grow", leased);

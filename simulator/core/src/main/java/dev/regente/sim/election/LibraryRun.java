@@ -1,5 +1,6 @@
 package dev.regente.sim.election;
 
+import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.lease.kernel.LeaseRule;
@@ -204,9 +205,19 @@ final class LibraryRun implements SystemRun {
     public Purpose purpose(String messageType) {
         return switch (messageType) {
             case "COORDINATOR", "ELECTED" -> Purpose.ANNOUNCE;
-            case "HEARTBEAT", "ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK" -> Purpose.LIVENESS;
+            case "HEARTBEAT", "ACK", "NACK", "GREETING", "HOP-ACK" -> Purpose.LIVENESS;
             default -> Purpose.ELECTION;
         };
+    }
+
+    @Override
+    public boolean isRoutine(String messageType) {
+        return messageType.startsWith("PRECHECK") || purpose(messageType) == Purpose.LIVENESS;
+    }
+
+    @Override
+    public boolean hasRegainedVote(NodeId node, World world) {
+        return world.kernel(node, PART) instanceof ElectionKernel kernel && kernel.admitted();
     }
 
     @Override

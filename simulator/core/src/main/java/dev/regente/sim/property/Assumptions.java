@@ -22,7 +22,8 @@ public final class Assumptions implements Checker {
 
     /** Notes the assumptions that the scenario's conditions break from the start. */
     public Assumptions(Scenario scenario) {
-        detectorMayErr = scenario.cluster().detector().kind() == Detector.Kind.EVENTUALLY_PERFECT;
+        Detector detector = scenario.cluster().detector();
+        detectorMayErr = !detector.oracle() || detector.kind() == Detector.Kind.EVENTUALLY_PERFECT;
         Conditions.Network network = scenario.network();
         long quarter = scenario.cluster().timeoutNanos() / 4;
         if (longest(network, Latency::longestNanos) > quarter) {

@@ -22,6 +22,7 @@ final class FaultEffects {
     private final SystemRun system;
     private final Assumptions assumptions;
     private final MessageFaults messages;
+    private final LostDisks lostDisks;
     private int healCount;
 
     /** @param onLaterEnd receives the end of every disturbance that was not known before */
@@ -29,6 +30,7 @@ final class FaultEffects {
         this.simulation = simulation;
         this.system = system;
         this.assumptions = assumptions;
+        this.lostDisks = new LostDisks(system, assumptions);
         this.messages = new MessageFaults(simulation, onLaterEnd);
     }
 
@@ -38,6 +40,7 @@ final class FaultEffects {
             applyToLinks(fault);
             return null;
         }
+        lostDisks.update(simulation);
         boolean ofDownNodes = fault instanceof Fault.Restart || fault instanceof Fault.Wipe;
         boolean ofAnyNode = fault instanceof Fault.Restore || fault instanceof Fault.DriftClock;
         Predicate<NodeId> possible = id -> ofAnyNode || simulation.isUp(id) != ofDownNodes;
@@ -71,22 +74,13 @@ final class FaultEffects {
         } else if (fault instanceof Fault.Restart) {
             nodes.forEach(simulation::restart);
         } else {
-            assumptions.note(Assumption.NO_DISK_LOSS, "a disk was lost");
-            noteOnlyVoters(nodes);
+            lostDisks.wiped(nodes, simulation);
             nodes.forEach(simulation::wipe);
         }
     }
 
-    /** Nobody has to accept the disk of such a node before it leads, so it may break what the lost one has promised. */
-    private void noteOnlyVoters(List<NodeId> nodes) {
-        if (nodes.stream().anyMatch(system::wasOnlyVoter)) {
-            assumptions.note(Assumption.HONEST_DISK, "a node that was the only voter has an old or empty disk");
-        }
-    }
-
     private void restore(Fault.Restore restore, List<NodeId> nodes) {
-        assumptions.note(Assumption.NO_DISK_LOSS, "a disk returned from an older copy");
-        noteOnlyVoters(nodes);
+        lostDisks.restored(nodes, simulation);
         if (restore.silent()) {
             assumptions.note(Assumption.HONEST_DISK, "an older copy of a disk returned, and nothing showed it");
         }
@@ -139,10 +133,10 @@ final class FaultEffects {
             assumptions.note(Assumption.NO_MESSAGE_FAULTS, "a fault picks messages");
         }
         if (fault instanceof Fault.Partition partition) {
-            simulation.partition(partition.groups());
+            simulation.partition(partition.groups(), partition.silent());
             afterUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
-        } else if (fault instanceof Fault.Cut) {
-            cut(fault.links(), lasting);
+        } else if (fault instanceof Fault.Cut cut) {
+            cut(cut.links(), cut.silent(), lasting);
         } else if (fault instanceof Fault.Heal) {
             healCount++;
             simulation.healAll();
@@ -163,7 +157,7 @@ final class FaultEffects {
         }
     }
 
-    private void cut(LinkPattern links, long forNanos) {
+    private void cut(LinkPattern links, boolean silent, long forNanos) {
         List<NodeId[]> cuts = new ArrayList<>();
         for (NodeId from : simulation.nodes()) {
             for (NodeId to : simulation.nodes()) {
@@ -172,14 +166,14 @@ final class FaultEffects {
                 }
             }
         }
-        cuts.forEach(link -> simulation.cut(link[0], link[1]));
+        cuts.forEach(link -> simulation.cut(link[0], link[1], silent));
         afterUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
     }
 
     private void flap(Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
-            cut(flap.links(), Math.min(left, flap.downNanos()));
+            cut(flap.links(), false, Math.min(left, flap.downNanos()));
             after(flap.downNanos() + flap.upNanos(), () -> flap(flap, end));
         }
     }

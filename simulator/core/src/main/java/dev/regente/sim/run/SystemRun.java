@@ -81,6 +81,11 @@ public interface SystemRun {
         return false;
     }
 
+    /** Whether this running node, whose disk was lost or restored, has learnt from its peers what it needs to vote. */
+    default boolean hasRegainedVote(NodeId node, World world) {
+        return true;
+    }
+
     /** Gives the running cluster these voters; returns at once. Called only if it {@link #changesMembers}. */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
 
@@ -105,6 +110,11 @@ public interface SystemRun {
         return Purpose.ELECTION;
     }
 
+    /** Whether the explanation of a violation only counts the messages of this type, instead of describing each. */
+    default boolean isRoutine(String messageType) {
+        return purpose(messageType) == Purpose.LIVENESS;
+    }
+
     /**
      * The figures that this system adds to the report at the end: {@code finalLeader}, {@code leaders},
      * {@code electedAtMillis} and so on. Values are numbers, texts, booleans, null, lists and sorted maps of these.
@@ -115,11 +125,11 @@ public interface SystemRun {
 
     /** The purposes of messages; they are counted by purpose. */
     enum Purpose {
-        /** Decides who leads. */
+        /** Decides who leads; this includes pre-votes. */
         ELECTION,
         /** Announces who leads; also counted as an election message. */
         ANNOUNCE,
-        /** Heartbeats and pre-checks. */
+        /** Heartbeats, probes and their answers. */
         LIVENESS,
         /** Anything else, such as replication. */
         OTHER

@@ -15,6 +15,8 @@ public enum Assumption {
     HONEST_DISK,
     /** No disk is lost or replaced. */
     NO_DISK_LOSS,
+    /** No majority of the voters has lost its disks at a time, and the only records left are not those of repeated restores. */
+    MAJORITY_OF_DISKS,
     /** No message is lost: by the network, a cut link or damage. */
     NO_LOSS,
     /** No message arrives twice. */
@@ -31,7 +33,7 @@ public enum Assumption {
     CLOCK_BOUND,
     /** Every process runs under the id of its own node. */
     OWN_IDENTITY,
-    /** The failure detector suspects no running process. */
+    /** The failure detector suspects no running process, and no connection to one closes. */
     ACCURATE_DETECTOR,
     /** At most one node starts an election. */
     ONE_STARTER,

@@ -135,8 +135,14 @@ public sealed interface Fault {
      * No message passes between different groups.
      *
      * @param healNanos the moment at which it ends (not a duration); 0 for never
+     * @param silent whether all connections stay open; otherwise each end may see its connection close
      */
-    record Partition(long atNanos, List<List<NodeId>> groups, long healNanos) implements Fault {
+    record Partition(long atNanos, List<List<NodeId>> groups, long healNanos, boolean silent) implements Fault {
+        /** Creates a partition that may close connections. */
+        public Partition(long atNanos, List<List<NodeId>> groups, long healNanos) {
+            this(atNanos, groups, healNanos, false);
+        }
+
         /** Makes a defensive copy. */
         public Partition {
             groups = groups.stream().map(List::copyOf).toList();
@@ -153,8 +159,17 @@ public sealed interface Fault {
         }
     }
 
-    /** No message passes on these links. */
-    record Cut(long atNanos, LinkPattern links, long forNanos) implements Fault {
+    /**
+     * No message passes on these links.
+     *
+     * @param silent whether all connections stay open; otherwise each end may see its connection close
+     */
+    record Cut(long atNanos, LinkPattern links, long forNanos, boolean silent) implements Fault {
+        /** Creates a cut that may close connections. */
+        public Cut(long atNanos, LinkPattern links, long forNanos) {
+            this(atNanos, links, forNanos, false);
+        }
+
         /** Cuts one link in one direction. */
         public Cut(long atNanos, NodeId from, NodeId to, long forNanos) {
             this(atNanos, new LinkPattern(from, to, false), forNanos);

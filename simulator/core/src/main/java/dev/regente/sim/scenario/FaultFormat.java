@@ -111,13 +111,24 @@ final class FaultFormat {
             kind(Fault.Pause.class, Fault.Pause::new, nodes("pause"), FOR_NEEDED),
             kind(Fault.Suspend.class, Fault.Suspend::new, nodes("suspend"), FOR_NEEDED),
             kind(Fault.SlowNode.class, Fault.SlowNode::new, nodes("slow-node"), by(Fault.SlowNode::byNanos), FOR),
-            kind(
+            new Kind<>(
                     Fault.Partition.class,
-                    FaultFormat::partition,
-                    Key.needed("partition", Forms.IDS.list(), Fault.Partition::groups),
-                    Key.optional("heal", Forms.TIME, 0L, it -> it.forNanos() == 0 ? 0 : it.healNanos()),
-                    FOR),
-            kind(Fault.Cut.class, Fault.Cut::new, links("cut"), FOR),
+                    new Block<Fault.Partition>(
+                            "fault",
+                            v -> partition(v.next(), v.next(), v.next(), v.next(), v.next()),
+                            List.of(
+                                    AT,
+                                    Key.needed("partition", Forms.IDS.list(), Fault.Partition::groups),
+                                    Key.<Fault.Partition, Long>optional(
+                                            "heal", Forms.TIME, 0L, it -> it.forNanos() == 0 ? 0 : it.healNanos()),
+                                    FOR,
+                                    silent(Fault.Partition::silent)))),
+            kind(
+                    Fault.Cut.class,
+                    (at, links, lasting, silent) -> new Fault.Cut(at, links, lasting, silent),
+                    links("cut"),
+                    FOR,
+                    silent(Fault.Cut::silent)),
             kind(Fault.Members.class, Fault.Members::new, Key.needed("members", Forms.IDS, Fault.Members::voters)),
             kind(Fault.Heal.class, (at, all) -> new Fault.Heal(at), Key.needed("heal", EVERYTHING, heal -> "all")),
             kind(Fault.Clog.class, Fault.Clog::new, links("clog"), FOR_NEEDED),
@@ -311,7 +322,8 @@ final class FaultFormat {
         return new Fault.Restart(at, target, as);
     }
 
-    private static Fault.Partition partition(long at, List<List<NodeId>> groups, long heal, long lasting) {
+    private static Fault.Partition partition(
+            long at, List<List<NodeId>> groups, long heal, long lasting, boolean silent) {
         if (groups.size() < 2) {
             throw new IllegalArgumentException("a partition has two groups or more, like [[1, 2], [3]]");
         }
@@ -329,7 +341,7 @@ final class FaultFormat {
             throw new IllegalArgumentException(
                     "heal is a moment after at, not a duration; a duration is written for: 5s");
         }
-        return new Fault.Partition(at, groups, lasting == 0 ? heal : at + lasting);
+        return new Fault.Partition(at, groups, lasting == 0 ? heal : at + lasting, silent);
     }
 
     private static Fault.Flap flap(Block.Values v) {

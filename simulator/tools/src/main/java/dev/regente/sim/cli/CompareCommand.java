@@ -1,11 +1,10 @@
 package dev.regente.sim.cli;
 
-import dev.regente.sim.algorithm.Algorithms;
 import dev.regente.sim.experiment.PairedComparison;
 import dev.regente.sim.files.ScenarioSource;
-import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.sweep.Fairness;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -78,12 +77,10 @@ final class CompareCommand extends SimSubcommand {
         Scenario second = scenario(b, both, onlyB);
         warn(first, second);
         warnOfOrder(first, second);
-        boolean noticedByA = noticesClosedConnections(first) && !noticesClosedConnections(second);
-        boolean noticedByB = noticesClosedConnections(second) && !noticesClosedConnections(first);
-        if ((noticedByA || noticedByB) && (closesConnections(first) || closesConnections(second))) {
-            warn(List.of(
-                    "only " + (noticedByA ? "A" : "B") + " notices the closed connections of a crashed node, the other"
-                            + " waits for its timeout; a crash with silent: true closes none"));
+        if (Fairness.profits(first) && Fairness.waitsForTimeout(second)) {
+            warn(List.of(Fairness.warning("A", "B")));
+        } else if (Fairness.profits(second) && Fairness.waitsForTimeout(first)) {
+            warn(List.of(Fairness.warning("B", "A")));
         }
         PairedComparison comparison;
         try (ProgressLine line = new ProgressLine(err())) {
@@ -123,15 +120,6 @@ final class CompareCommand extends SimSubcommand {
         return comparison.pairs().stream()
                 .filter(pair -> side.apply(pair).get(metric) != null)
                 .count();
-    }
-
-    /** The elections of the library keep connections; other algorithms have none. */
-    private static boolean noticesClosedConnections(Scenario scenario) {
-        return Algorithms.find(scenario.cluster()).isEmpty();
-    }
-
-    private static boolean closesConnections(Scenario scenario) {
-        return scenario.faults().stream().anyMatch(fault -> fault instanceof Fault.Crash crash && !crash.silent());
     }
 
     private static void write(Path file, Supplier<String> text, PrintWriter out) throws IOException {

@@ -22,10 +22,7 @@ public final class CausalHistory {
 
     private CausalHistory(ScenarioRun run, Choices choices) {
         SystemRun opened = run.open();
-        story = new Story(
-                causes,
-                type -> opened.purpose(type) == SystemRun.Purpose.LIVENESS,
-                notice -> notice instanceof ElectionNotice.LeadUntil);
+        story = new Story(causes, opened::isRoutine, notice -> notice instanceof ElectionNotice.LeadUntil);
         outcome = run.run(choices, List.of(causes, story), Long.MAX_VALUE);
     }
 

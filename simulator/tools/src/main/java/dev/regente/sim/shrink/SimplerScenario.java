@@ -56,7 +56,7 @@ public final class SimplerScenario {
                         .map(group -> group.stream().filter(nodes::contains).toList())
                         .filter(group -> !group.isEmpty())
                         .toList();
-                faults.add(new Fault.Partition(cut.atNanos(), groups, cut.healNanos()));
+                faults.add(new Fault.Partition(cut.atNanos(), groups, cut.healNanos(), cut.silent()));
             } else if (nodes.containsAll(fault.named())) {
                 faults.add(fault);
             }

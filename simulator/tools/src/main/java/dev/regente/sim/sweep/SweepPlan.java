@@ -92,12 +92,19 @@ public final class SweepPlan {
      */
     private Map<String, String> checkPoints() {
         Map<String, String> kernels = new TreeMap<>();
+        String profiting = null;
+        String waiting = null;
         for (int point = 0; point < sweep.points(); point++) {
             try {
                 List<ScenarioSetting> here = settings(point);
                 Scenario scenario = source.scenario(here);
                 warnings.addAll(source.ignored(scenario, here));
                 String algorithm = scenario.cluster().algorithm();
+                if (profiting == null && Fairness.profits(scenario)) {
+                    profiting = algorithm;
+                } else if (waiting == null && Fairness.waitsForTimeout(scenario)) {
+                    waiting = algorithm;
+                }
                 if (Algorithms.namesKernelClass(scenario.cluster()) && !kernels.containsKey(algorithm)) {
                     Optional<Class<?>> kernel = OwnKernel.in(scenario);
                     kernels.put(algorithm, kernel.map(KernelLint::digest).orElse("none"));
@@ -110,6 +117,9 @@ public final class SweepPlan {
             } catch (ScenarioException e) {
                 throw new ScenarioException("the sweep's point " + values(point) + ": " + e.getMessage());
             }
+        }
+        if (profiting != null && waiting != null) {
+            warnings.add(Fairness.warning(profiting, waiting));
         }
         return kernels;
     }

@@ -1,0 +1,64 @@
+package dev.regente.sim.sweep;
+
+import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Scenario;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** Finds comparisons in which only one algorithm learns of a fault from a closed connection, and so wins unfairly. */
+public final class Fairness {
+
+    private static final Set<Fault.Chaos> CLOSING = EnumSet.of(
+            Fault.Chaos.CRASH_RESTART,
+            Fault.Chaos.CRASH_LEADER,
+            Fault.Chaos.FLAP_ONE,
+            Fault.Chaos.DISK_RETURN,
+            Fault.Chaos.ISOLATE_ONE,
+            Fault.Chaos.ISOLATE_LEADER,
+            Fault.Chaos.SPLIT,
+            Fault.Chaos.BRIDGE,
+            Fault.Chaos.CUT_ONE_WAY,
+            Fault.Chaos.FLAP_LINK);
+
+    private Fairness() {}
+
+    /** Whether the scenario has a fault that closes connections, and an algorithm that notices it. */
+    public static boolean profits(Scenario scenario) {
+        return !waitsForTimeout(scenario)
+                && !scenario.cluster().detector().oracle()
+                && scenario.faults().stream().anyMatch(Fairness::closesConnections);
+    }
+
+    /** Whether the algorithm of the scenario learns of a fault only from its timeout. */
+    public static boolean waitsForTimeout(Scenario scenario) {
+        return scenario.system().equals("election")
+                && !scenario.cluster().detector().oracle()
+                && Algorithms.find(scenario.cluster())
+                        .filter(algorithm -> !algorithm.keepsConnections())
+                        .isPresent();
+    }
+
+    /** Returns the warning for a comparison of a side that profits with one that waits. */
+    public static String warning(String profiting, String waiting) {
+        return "only " + profiting + " notices the closed connections of a crash, partition or cut, while " + waiting
+                + " waits for its timeout; with silent: true these faults close none";
+    }
+
+    private static boolean closesConnections(Fault fault) {
+        if (fault instanceof Fault.When when) {
+            return closesConnections(when.then());
+        }
+        if (fault instanceof Fault.Drawn drawn) {
+            return closesConnections(drawn.then());
+        }
+        return (fault instanceof Fault.Crash crash && !crash.silent())
+                || (fault instanceof Fault.Partition partition && !partition.silent())
+                || (fault instanceof Fault.Cut cut && !cut.silent())
+                || fault instanceof Fault.Flap
+                || fault instanceof Fault.Restore
+                || (fault instanceof Fault.Every every
+                        && !Collections.disjoint(every.pick().keySet(), CLOSING));
+    }
+}
