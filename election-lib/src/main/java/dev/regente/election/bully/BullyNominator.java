@@ -88,7 +88,7 @@ public final class BullyNominator implements Nominator {
         for (Roster.Member member : node.roster().members()) {
             if (member.role() == Roster.Role.VOTER
                     && node.roster().outranks(member.id(), node.self())
-                    && node.connectedPeers().contains(member.id())
+                    && confirmation.mayAnswer(member.id())
                     && !failedNominees.contains(member.id())) {
                 higher.add(member.id());
             }

@@ -132,14 +132,19 @@ final class Candidate {
         node.startTimer(VOTE_AGAIN, wait);
     }
 
-    /** Sends VOTE again to voters that have not answered, and to those whose barrier has ended. */
+    /** Sends VOTE again to the voters whose barrier has ended, or else to those that have not answered. */
     void requestVotesAgain() {
         if (term == 0 || !votesRequested) {
             return;
         }
+        // barriers end one after the other. Asking all voters at each end would repeat requests whose answers are on
+        // their way
+        boolean onlyFreed = node.settings().staggers()
+                && barredUntilNanos.values().stream().anyMatch(until -> until - node.now() <= 0);
         for (NodeId each : node.otherVoters()) {
             Long until = barredUntilNanos.get(each);
-            if (!grantedBy.contains(each) && !refusedBy.contains(each) && (until == null || until - node.now() <= 0)) {
+            boolean isDue = until == null ? !onlyFreed : until - node.now() <= 0;
+            if (isDue && !grantedBy.contains(each) && !refusedBy.contains(each)) {
                 // a voter whose barrier still runs reports it again
                 barredUntilNanos.remove(each);
                 node.send(each, new Vote(term, release));

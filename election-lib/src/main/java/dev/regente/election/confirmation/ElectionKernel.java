@@ -20,6 +20,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
+import dev.regente.election.protocol.Stagger;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -228,6 +229,9 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             return Explanation.of(
                     Explanation.NO_LEADER, "heard", follower.nodesWithoutLeader(), "linked", node.connectedPeers());
         }
+        if (why == null && roles.stagger.isWaiting()) {
+            return Explanation.of(Explanation.NO_LEADER, "waitingFor", "better nodes", "linked", node.connectedPeers());
+        }
         Explanation because = why == null ? roles.nominator.explain() : Explanation.of("cannot-stand", "reason", why);
         return Explanation.of(Explanation.NO_LEADER, "because", because, "linked", node.connectedPeers());
     }
@@ -340,6 +344,7 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             case Follower.START_GRACE -> roles.endStartGrace("nobody-answered");
             case Follower.LEADER_SILENT -> roles.leaderTimedOut();
             case RoleChanges.RETRY -> roles.startNomination();
+            case Stagger.TURN -> roles.takeTurn();
             case RoleChanges.STABLE -> roles.resetBackOff();
             case STEP_DOWN_END -> {
                 eligibility.setSteppedDown(false);

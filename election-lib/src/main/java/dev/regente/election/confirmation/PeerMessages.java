@@ -156,6 +156,7 @@ final class PeerMessages {
         } else if (body instanceof PreCheck preVote) {
             voter.applyRelease(preVote.release());
             roles.handleRelease(from, preVote.release());
+            roles.stagger.preVoteReceived(from, preVote);
             roles.preVotes.answer(from, boot, preVote, roles.maySeekLeader() && admission.whyMute() == null);
         } else if (body instanceof Vote vote) {
             roles.handleVote(from, boot, vote);

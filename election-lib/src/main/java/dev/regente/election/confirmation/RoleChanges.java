@@ -15,6 +15,7 @@ import dev.regente.election.protocol.ElectionNotice.Reason;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.Rule;
+import dev.regente.election.protocol.Stagger;
 import java.util.Locale;
 import java.util.function.Function;
 
@@ -39,6 +40,7 @@ final class RoleChanges implements Nominator.Confirmation {
     final PreVotes preVotes;
     final PreferredLeaderTakeover takeover;
     final FlapDamping damping;
+    final Stagger stagger;
     final Nominator nominator;
 
     /** The highest term that the application has stored. This node must lead in a higher one. */
@@ -64,6 +66,7 @@ final class RoleChanges implements Nominator.Confirmation {
         this.preVotes = new PreVotes(node, voter, follower, leader);
         this.takeover = new PreferredLeaderTakeover(node, follower);
         this.damping = new FlapDamping(node);
+        this.stagger = new Stagger(this);
         this.nominator = algorithm.apply(this);
     }
 
@@ -88,12 +91,14 @@ final class RoleChanges implements Nominator.Confirmation {
     void endCandidacy() {
         candidate.end();
         nominator.stop();
+        stagger.stop();
         node.stopTimer(RETRY);
     }
 
     /** Handles a new active leader, which may be this node. R11: the back-off is reset only after a leadership has lasted. */
     private void leaderBecameActive() {
         candidate.setRelease(null);
+        stagger.stop();
         node.stopTimer(RETRY);
         node.startTimer(STABLE, 2 * node.settings().timeoutNanos());
     }
@@ -142,6 +147,9 @@ final class RoleChanges implements Nominator.Confirmation {
     /** Suspects the leader, and looks for the next one. */
     void suspectLeader(String reason) {
         if (!leader.holdsToken()) {
+            if (follower.isFollowing()) {
+                stagger.leaderLost(follower.leader());
+            }
             follower.suspectLeader(reason);
             takeover.stop();
             node.stopTimer(STABLE);
@@ -168,7 +176,7 @@ final class RoleChanges implements Nominator.Confirmation {
 
     /** Has the nominator find the next candidate, if there is no leader. */
     void startNomination() {
-        if (!maySeekLeader() || candidate.isCampaigning()) {
+        if (!maySeekLeader() || candidate.isCampaigning() || stagger.isWaiting()) {
             return;
         }
         String why = whyIneligible();
@@ -182,6 +190,12 @@ final class RoleChanges implements Nominator.Confirmation {
                 follower.startLeaderTimeout();
             }
         }
+    }
+
+    /** Begins the nomination that this node has put off in favour of better ones. */
+    void takeTurn() {
+        stagger.stop();
+        startNomination();
     }
 
     /** Tries again soon after a peer has connected: an election that failed without it may succeed with it. */
@@ -556,6 +570,7 @@ final class RoleChanges implements Nominator.Confirmation {
         state.part("tenure", leader::fields);
         state.part("preempting", takeover::fields);
         state.part("damping", damping::fields);
+        stagger.fields(state);
         state.value("nominator", nominator, each -> StateFields.save(each.name(), each::fields), this::restored);
     }
 

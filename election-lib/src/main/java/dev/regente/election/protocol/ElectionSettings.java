@@ -13,6 +13,8 @@ import dev.regente.election.kernel.Roster;
  * @param drains whether the application wants to be asked ({@link ElectionNotice.HandOffWanted}) before the leadership is transferred
  * @param keepsNothing whether this node has no disk. Its identity is then negative, and only then: so it can replace earlier
  *     processes of its own, but never a disk
+ * @param staggers whether this node leaves better ones the first try after the loss of a leader ({@link Stagger}), and leaves out
+ *     needless requests. Nodes may differ in this; without it, a node sends the messages of release 0.5
  */
 public record ElectionSettings(
         NodeId self,
@@ -21,7 +23,8 @@ public record ElectionSettings(
         Times times,
         PreemptionPolicy preemption,
         boolean drains,
-        boolean keepsNothing) {
+        boolean keepsNothing,
+        boolean staggers) {
 
     private static final long MILLI = 1_000_000L;
 
@@ -68,6 +71,18 @@ public record ElectionSettings(
         }
     }
 
+    /** Creates the settings of a node that staggers its nominations. */
+    public ElectionSettings(
+            NodeId self,
+            Roster roster,
+            SafetyLevel safety,
+            Times times,
+            PreemptionPolicy preemption,
+            boolean drains,
+            boolean keepsNothing) {
+        this(self, roster, safety, times, preemption, drains, keepsNothing, true);
+    }
+
     private static void require(boolean holds, String message) {
         if (!holds) {
             throw new IllegalArgumentException(message);
@@ -94,17 +109,22 @@ public record ElectionSettings(
     }
 
     private ElectionSettings with(Times other) {
-        return new ElectionSettings(self, roster, safety, other, preemption, drains, keepsNothing);
+        return new ElectionSettings(self, roster, safety, other, preemption, drains, keepsNothing, staggers);
     }
 
     /** Returns these settings with another preemption policy. */
     public ElectionSettings withPreemption(PreemptionPolicy policy) {
-        return new ElectionSettings(self, roster, safety, times, policy, drains, keepsNothing);
+        return new ElectionSettings(self, roster, safety, times, policy, drains, keepsNothing, staggers);
     }
 
     /** Returns these settings with or without the application's consent to leadership transfers. */
     public ElectionSettings withDraining(boolean asksFirst) {
-        return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing);
+        return new ElectionSettings(self, roster, safety, times, preemption, asksFirst, keepsNothing, staggers);
+    }
+
+    /** Returns these settings with or without staggered nominations. */
+    public ElectionSettings withStagger(boolean waitsForTurn) {
+        return new ElectionSettings(self, roster, safety, times, preemption, drains, keepsNothing, waitsForTurn);
     }
 
     /** The time between two heartbeats of a leader. */

@@ -68,6 +68,11 @@ public interface Nominator {
             return why == null && !isCampaigning() && !maySeekLeader() ? "leader-alive" : why;
         }
 
+        /** Whether it is worth asking this peer to campaign. */
+        default boolean mayAnswer(NodeId peer) {
+            return node().connectedPeers().contains(peer);
+        }
+
         /** How much longer this voter supports nobody, because it has started without a disk (rule R5). */
         default long waitAfterStartNanos() {
             return 0;

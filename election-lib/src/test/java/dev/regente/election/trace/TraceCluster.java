@@ -212,7 +212,8 @@ final class TraceCluster {
                 settings.times(),
                 settings.preemption(),
                 settings.drains(),
-                keepsNothing);
+                keepsNothing,
+                settings.staggers());
     }
 
     /** Runs one command and returns its output, or {@code ok} if there is none. */
@@ -269,6 +270,10 @@ final class TraceCluster {
             }
             if (words[i].equals("disks=none")) {
                 keepsNothing = true;
+                continue;
+            }
+            if (words[i].equals("stagger=off")) {
+                settings = settings.withStagger(false);
                 continue;
             }
             if (option[0].equals("preemption")) {

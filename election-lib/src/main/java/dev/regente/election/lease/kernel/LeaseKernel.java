@@ -25,6 +25,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.Stagger;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -234,6 +235,7 @@ public final class LeaseKernel implements Kernel<ElectionMessage>, Event.Handler
             case LeaseStateMachine.LOOK -> roles.look();
             case LeaseStateMachine.TAKE -> roles.takeRowInTime();
             case LeaseStateMachine.RETRY -> roles.startNomination();
+            case Stagger.TURN -> roles.takeTurn();
             case STEP_DOWN_END -> roles.setSteppedDown(false);
             case Follower.LEADER_SILENT -> roles.suspectLeader("silent");
             case HeldLease.HEARTBEAT -> roles.sendHeartbeats();

@@ -14,6 +14,7 @@ import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.protocol.LocalNode;
 import dev.regente.election.protocol.Nominator;
 import dev.regente.election.protocol.RegisterRow;
+import dev.regente.election.protocol.Stagger;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -39,6 +40,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     final HeldLease lead;
     final Follower follower;
     final Nominator nominator;
+    private final Stagger stagger;
     /** Returns the lease of an identity in nanoseconds, or 0 if it is that of this node. */
     private final LongUnaryOperator holderLease;
 
@@ -71,6 +73,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         access = new LeaseStoreAccess(node, register, removed);
         lead = new HeldLease(node, renewalNanos, removed);
         follower = new Follower(node);
+        stagger = new Stagger(this);
         nominator = algorithm.apply(this);
     }
 
@@ -175,7 +178,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         awaitsSuccessor = false;
         long barred = barredNanos();
         startLook(barred > 0 ? Math.min(barred, thirdOfLease()) : thirdOfLease());
-        if (lead.holdsToken() || follower.isFollowing() || campaigning) {
+        if (lead.holdsToken() || follower.isFollowing() || campaigning || stagger.isWaiting()) {
             return;
         }
         if (access.isKnown() && barred == 0) {
@@ -247,6 +250,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         } else if (whyIneligible() == null && (campaigning || released.target() != null)) {
             campaign();
         } else {
+            stagger.leaderLost(from);
             startNomination();
         }
     }
@@ -256,6 +260,9 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         if (follower.isFollowing() && !node.settings().leased()) {
             overIdentity = access.row().identity();
             overTerm = access.row().term();
+        }
+        if (follower.isFollowing()) {
+            stagger.leaderLost(follower.leader());
         }
         follower.suspectLeader(reason);
         startNomination();
@@ -267,9 +274,15 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         String why = whyIneligible();
         if (why != null) {
             node.explain("cannot-stand", "reason", why);
-        } else if (!campaigning && !awaitsSuccessor && follower.knownLeader() == null) {
+        } else if (!campaigning && !awaitsSuccessor && !stagger.isWaiting() && follower.knownLeader() == null) {
             nominator.begin();
         }
+    }
+
+    /** Begins the nomination that this node has put off in favour of better ones. */
+    void takeTurn() {
+        stagger.stop();
+        startNomination();
     }
 
     /** How long the lease of the row's holder may still run: a whole lease from the moment at which this node first saw this row. */
@@ -311,6 +324,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     private void endCampaign() {
         withdraw();
         node.stopTimer(RETRY);
+        stagger.stop();
         nominator.stop();
     }
 
@@ -363,6 +377,13 @@ final class LeaseStateMachine implements Nominator.Confirmation {
     @Override
     public boolean maySeekLeader() {
         return !lead.holdsToken() && !awaitsSuccessor && follower.isSuspected();
+    }
+
+    /** A dead leader's connection may stay open for long. Waiting for its answer would outlast the turns of all other nodes. */
+    @Override
+    public boolean mayAnswer(NodeId peer) {
+        boolean isLostLeader = node.settings().staggers() && peer.equals(follower.leader());
+        return !isLostLeader && node.connectedPeers().contains(peer);
     }
 
     @Override
@@ -421,6 +442,7 @@ final class LeaseStateMachine implements Nominator.Confirmation {
         failures = state.integer("failures", failures);
         whyNot = state.text("whyNot", whyNot);
         steppedDown = state.flag("steppedDown", steppedDown);
+        stagger.fields(state);
         state.part("nominator", nominator::fields);
     }
 }

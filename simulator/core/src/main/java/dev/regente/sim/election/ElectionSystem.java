@@ -77,12 +77,15 @@ public final class ElectionSystem implements SystemUnderTest {
                     case "manual" -> PreemptionPolicy.manual();
                     default -> PreemptionPolicy.sticky();
                 };
+        // the random baseline has no order of rank, and draws its own waits
+        boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.word());
         try {
             return ElectionSettings.of(
                             node, members, SafetyLevel.valueOf(cluster.safety().toUpperCase(Locale.ROOT)))
                     .withTimes(cluster.heartbeatNanos(), cluster.timeoutNanos(), cluster.leaseNanos())
                     .withDriftPpm(scenario.times().driftPpm())
-                    .withPreemption(preemption);
+                    .withPreemption(preemption)
+                    .withStagger(staggers);
         } catch (IllegalArgumentException e) {
             throw new ScenarioException(e.getMessage());
         }

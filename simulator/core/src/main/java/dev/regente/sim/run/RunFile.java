@@ -16,7 +16,8 @@ import java.util.zip.CRC32;
  * that end in a line feed:
  *
  * <ul>
- *   <li>{@code regente-run 3}: the version of the format; up to 2, closed connections overtook messages
+ *   <li>{@code regente-run 4}: the version of the format; up to 2, closed connections overtook messages, and up to 3, nominations
+ *       were not staggered
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
  *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
@@ -50,7 +51,7 @@ public record RunFile(
     /** The beginning of the first line. */
     public static final String NAME = "regente-run ";
 
-    private static final String NEWEST = NAME + "3";
+    private static final String NEWEST = NAME + "4";
     /** The message for a file that is not a recorded run. */
     public static final String NOT_A_RUN = "this is no recorded run: the first line is not \"" + NEWEST + "\"";
 
@@ -118,12 +119,12 @@ public record RunFile(
     /** Formats the file. */
     public String write() {
         StringBuilder out = new StringBuilder(4096);
-        boolean old = scenario.network().closeOvertakes();
-        out.append(!old ? NEWEST : program == null ? NAME + "1" : NAME + "2").append('\n');
+        int format = oldestFormat();
+        out.append(NAME).append(format).append('\n');
         if (program != null) {
             out.append("regente ").append(program).append('\n');
         }
-        Scenario written = old ? withCloseOvertaking(scenario, false) : scenario;
+        Scenario written = withImpliedKeys(scenario, format, false);
         out.append("jdk ").append(jdk).append('\n');
         out.append("system ").append(scenario.system()).append('\n');
         out.append("digest ").append(written.digest()).append('\n');
@@ -159,8 +160,24 @@ public record RunFile(
         return body + "end " + checksum(body) + "\n";
     }
 
-    private static Scenario withCloseOvertaking(Scenario scenario, boolean overtakes) {
-        return scenario.with(scenario.network().withCloseOvertaking(overtakes), scenario.clocks(), scenario.storage());
+    /** The oldest format that can hold this run, so that a file of an earlier release is written as it was read. */
+    private int oldestFormat() {
+        if (scenario.cluster().staggers()) {
+            return 4;
+        }
+        if (!scenario.network().closeOvertakes()) {
+            return 3;
+        }
+        return program == null ? 1 : 2;
+    }
+
+    /** Sets the keys whose values an older format implies: to those values, or to their defaults, which a file leaves out. */
+    private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
+        Scenario result =
+                format > 3 ? scenario : scenario.with(scenario.cluster().withStagger(!implied));
+        return format > 2
+                ? result
+                : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());
     }
 
     /** The lines of a text that ends in a line feed. */
@@ -203,7 +220,7 @@ public record RunFile(
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];
-        if (!first.matches(NAME + "[123]")) {
+        if (!first.matches(NAME + "[1234]")) {
             throw new IllegalArgumentException(
                     first.startsWith(NAME)
                             ? "recorded by another version (" + first + "), this one reads up to " + NEWEST
@@ -221,7 +238,7 @@ public record RunFile(
     }
 
     private static RunFile read(TextLines lines) {
-        boolean old = !lines.value("regente-run").equals("3");
+        int format = lines.count("regente-run");
         String program = lines.follows("regente") ? lines.value("regente") : null;
         String jdk = lines.value("jdk");
         lines.value("system");
@@ -241,7 +258,7 @@ public record RunFile(
         int size = lines.count("choices");
         byte[] packed = Base64.getDecoder().decode(String.join("", lines.rest()));
         return new RunFile(
-                old ? withCloseOvertaking(scenario, true) : scenario,
+                withImpliedKeys(scenario, format, true),
                 unpack(labels, size, packed),
                 fingerprint,
                 violation,

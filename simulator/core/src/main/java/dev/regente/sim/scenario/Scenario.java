@@ -55,6 +55,7 @@ public record Scenario(
      * @param without the names of the rules that are left out, for labs; none in a product
      * @param shuffled whether the seed draws the order of the ids: see {@link Scenario#arranged}
      * @param settings the settings for kernels, by name
+     * @param staggers whether the library's Bully and Ring begin in the order of rank after the loss of a leader
      */
     public record Cluster(
             String algorithm,
@@ -71,7 +72,44 @@ public record Scenario(
             List<String> without,
             Detector detector,
             boolean shuffled,
-            Map<String, String> settings) {
+            Map<String, String> settings,
+            boolean staggers) {
+
+        /** Creates a cluster that staggers its nominations. */
+        public Cluster(
+                String algorithm,
+                String safety,
+                List<NodeId> ids,
+                List<NodeId> down,
+                long heartbeatNanos,
+                long timeoutNanos,
+                long leaseNanos,
+                String preemption,
+                long holdDownNanos,
+                Starters starters,
+                NodeId initialLeader,
+                List<String> without,
+                Detector detector,
+                boolean shuffled,
+                Map<String, String> settings) {
+            this(
+                    algorithm,
+                    safety,
+                    ids,
+                    down,
+                    heartbeatNanos,
+                    timeoutNanos,
+                    leaseNanos,
+                    preemption,
+                    holdDownNanos,
+                    starters,
+                    initialLeader,
+                    without,
+                    detector,
+                    shuffled,
+                    settings,
+                    true);
+        }
 
         /** Creates a cluster without settings for kernels. */
         public Cluster(
@@ -249,6 +287,11 @@ public record Scenario(
         /** A copy without these rules. */
         public Cluster without(List<String> rules) {
             return copy("without", rules);
+        }
+
+        /** A copy with or without staggered nominations. */
+        public Cluster withStagger(boolean waitsForTurn) {
+            return copy("stagger", waitsForTurn);
         }
 
         /** A copy with another failure detector. */

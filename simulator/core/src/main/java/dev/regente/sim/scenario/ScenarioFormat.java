@@ -81,7 +81,8 @@ public final class ScenarioFormat {
                             "settings",
                             SETTINGS,
                             List.of(),
-                            it -> List.copyOf(it.settings().entrySet()))));
+                            it -> List.copyOf(it.settings().entrySet())),
+                    Key.optional("stagger", Forms.YES_OR_NO, true, Cluster::staggers)));
 
     private static final Block<Network> NETWORK = NetworkFormat.NETWORK;
 
@@ -265,7 +266,7 @@ public final class ScenarioFormat {
         v.<List<Map.Entry<String, String>>>next().forEach(each -> settings.put(each.getKey(), each.getValue()));
         return new Cluster(
                 algorithm, safety, ids, down, heartbeat, timeout, lease, policy, holdDown, starters, leader, without,
-                detector, shuffled, settings);
+                detector, shuffled, settings, v.next());
     }
 
     /** The values of an axis: a list, or a map with a name for each. */

@@ -75,7 +75,8 @@ abstract class NodesRun implements Program, SystemRun {
         ElectionSettings settings = ElectionSettings.of(
                         node, MemberOperator.settings(scenario, node), SafetyLevel.TOKENS)
                 .withPreemption(PreemptionPolicy.afterStable(HOLD_DOWN_NANOS))
-                .withDraining(true);
+                .withDraining(true)
+                .withStagger(scenario.cluster().staggers());
         return List.of(
                 new Part<>(ELECTION, new ElectionKernel(settings, BullyNominator::new)),
                 new Part<>(REPLICA, replica(node, applied)),

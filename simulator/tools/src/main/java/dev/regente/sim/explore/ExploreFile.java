@@ -6,6 +6,7 @@ import dev.regente.sim.explore.search.Finding;
 import dev.regente.sim.explore.search.Model;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.TextLines;
+import dev.regente.sim.scenario.Scenario;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -21,7 +22,7 @@ import java.util.function.BiConsumer;
  * words, so a file stays valid as long as its steps are possible.
  *
  * <pre>
- * regente explore 1 0.3.0
+ * regente explore 2 0.6.0
  * system chang-roberts-tla
  * bounds nodes=3
  * violation one-leader-at-a-time: ...
@@ -35,10 +36,18 @@ import java.util.function.BiConsumer;
  * @param violation the property and the detail
  * @param begin the index of the initial state, from 0
  * @param steps the steps in words
+ * @param format 2, or 1 for a file of a release that did not stagger nominations
  */
 public record ExploreFile(
-        String system, List<String> scenario, Bounds bounds, String violation, int begin, List<String> steps) {
-    private static final String FIRST_LINE = "regente explore 1";
+        String system,
+        List<String> scenario,
+        Bounds bounds,
+        String violation,
+        int begin,
+        List<String> steps,
+        int format) {
+    private static final String NAME = "regente explore ";
+    private static final int NEWEST = 2;
     private static final long MAX_BYTES = 8_000_000;
     private static final int MAX_SHOWN = 10;
 
@@ -46,6 +55,17 @@ public record ExploreFile(
     public ExploreFile {
         scenario = List.copyOf(scenario);
         steps = List.copyOf(steps);
+    }
+
+    /** Creates a file in the newest format. */
+    public ExploreFile(
+            String system, List<String> scenario, Bounds bounds, String violation, int begin, List<String> steps) {
+        this(system, scenario, bounds, violation, begin, steps, NEWEST);
+    }
+
+    /** Returns the scenario as the release that wrote this file has run it. */
+    public Scenario asExplored(Scenario written) {
+        return format == 1 ? written.with(written.cluster().withStagger(false)) : written;
     }
 
     /** Creates a counterexample file from a finding in this model. */
@@ -130,9 +150,9 @@ public record ExploreFile(
     /** Whether this file starts with the first line of a counterexample file. */
     public static boolean isCounterexample(Path file) throws IOException {
         try (var reader = Files.newBufferedReader(file, StandardCharsets.UTF_8)) {
-            char[] begin = new char[FIRST_LINE.length()];
+            char[] begin = new char[NAME.length()];
             int size = reader.read(begin);
-            return size == begin.length && FIRST_LINE.equals(new String(begin));
+            return size == begin.length && NAME.equals(new String(begin));
         } catch (CharacterCodingException e) {
             return false;
         }
@@ -147,7 +167,7 @@ public record ExploreFile(
     /** Returns the content of the file. */
     public String text() {
         List<String> lines = new ArrayList<>();
-        lines.add(RunFile.thisProgram() == null ? FIRST_LINE : FIRST_LINE + " " + RunFile.thisProgram());
+        lines.add(NAME + format + (RunFile.thisProgram() == null ? "" : " " + RunFile.thisProgram()));
         if (scenario.isEmpty()) {
             lines.add("system " + system);
         } else {
@@ -176,7 +196,8 @@ public record ExploreFile(
     /** Parses the result of {@link #text}. */
     public static ExploreFile parse(String text) {
         TextLines lines = new TextLines(text.lines().toList());
-        lines.value(FIRST_LINE);
+        int format = lines.follows(NAME + 1) ? 1 : NEWEST;
+        lines.value(NAME + format);
         boolean own = lines.follows("scenario");
         List<String> scenario = own ? lines.block(lines.count("scenario")) : List.of();
         String system = own ? "" : lines.value("system");
@@ -185,6 +206,6 @@ public record ExploreFile(
         int begin = lines.count("begin");
         List<String> steps =
                 lines.rest().stream().filter(line -> !line.isBlank()).toList();
-        return new ExploreFile(system, scenario, bounds, violation, begin, steps);
+        return new ExploreFile(system, scenario, bounds, violation, begin, steps, format);
     }
 }

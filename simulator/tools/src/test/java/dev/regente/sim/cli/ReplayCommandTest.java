@@ -224,7 +224,7 @@ class ReplayCommandTest extends CommandTest {
         assertRejected(
                 other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
                 "the scenario does not fit its digest");
-        assertRejected(text.replace("regente-run 3", "regente-run 7"), "recorded by another version (regente-run 7)");
+        assertRejected(text.replace("regente-run 4", "regente-run 7"), "recorded by another version (regente-run 7)");
         assertRejected("name: a scenario\n", "this is no recorded run");
         assertRejected("", "this is no recorded run");
         Path binary = folder.resolve("binary.run");

@@ -2,6 +2,7 @@ package dev.regente.sim.replay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,12 @@ class ElectionRegressionTest {
         return files.stream()
                 .map(file -> DynamicTest.dynamicTest(
                         file.getFileName().toString(),
-                        () -> GeneratedRun.check(ScenarioYaml.read(file.toString(), Files.readString(file)))));
+                        () -> check(ScenarioYaml.read(file.toString(), Files.readString(file)))));
+    }
+
+    /** Some of the defects show only if all nodes begin their nominations at once. */
+    private static void check(Scenario scenario) {
+        GeneratedRun.check(scenario);
+        GeneratedRun.check(scenario.with(scenario.cluster().withStagger(false)));
     }
 }

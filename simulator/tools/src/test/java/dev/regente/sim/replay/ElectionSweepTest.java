@@ -79,7 +79,9 @@ class ElectionSweepTest {
     @ParameterizedTest
     @CsvSource({"BULLY, tokens, 4, 5389", "BULLY, leased, 5, 3193", "RING, leased, 4, 5849"})
     void successorThatIsNoMemberGetsNoVote(Nomination algorithm, String safety, int nodes, long seed) {
-        Scenario scenario = ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed);
+        Scenario drawn = ElectionScenarios.withOtherMembers(algorithm, safety, nodes, seed);
+        // the seeds lead there only if all nodes begin at once
+        Scenario scenario = drawn.with(drawn.cluster().withStagger(false));
         assertThat(GeneratedRun.check(new ElectionSystem(), scenario).violations())
                 .isEmpty();
     }

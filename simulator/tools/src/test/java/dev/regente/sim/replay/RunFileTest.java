@@ -7,6 +7,7 @@ import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Fingerprint;
 import dev.regente.sim.core.Latency;
+import dev.regente.sim.explore.ExploreFile;
 import dev.regente.sim.files.BundledScenarios;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.run.RunFile;
@@ -63,13 +64,25 @@ class RunFileTest {
         assertThat(again.outcome().violations()).isEqualTo(outcome.violations());
     }
 
+    @Test
+    void counterexampleOfAnEarlierReleaseIsReplayedWithoutStagger() {
+        Scenario scenario = Scenario.of("five", "election");
+        String rest = "system five\nbounds nodes=5\nviolation none\nbegin 0\n";
+        ExploreFile old = ExploreFile.parse("regente explore 1 0.5.0\n" + rest);
+        assertThat(old.asExplored(scenario).cluster().staggers()).isFalse();
+        assertThat(old.text()).startsWith("regente explore 1");
+        assertThat(ExploreFile.parse("regente explore 2\n" + rest).asExplored(scenario))
+                .isEqualTo(scenario);
+    }
+
     /** Up to format 2, closed connections overtook messages: such a run must be repeated as it was. */
     @Test
     void olderFileIsReplayedAsItWasRecorded() {
         Scenario scenario = ScenarioYaml.read(
                 "rolling-crashes", BundledScenarios.find("rolling-crashes").orElseThrow());
         Conditions.Network far = new Conditions.Network(Latency.fixed(120_000_000), 0, 0, 0, 1, false);
-        Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage());
+        Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage())
+                .with(scenario.cluster().withStagger(false));
         RunFile recorded = RunFile.of(new ScenarioRun(old).run());
         assertThat(recorded.write()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
         assertThat(Replay.of(RunFile.parse(recorded.write()), line -> {}).differences())
@@ -105,7 +118,7 @@ class RunFileTest {
     @Test
     void versionOfTheProgramIsRecorded() {
         String unknown = RunFile.of(failing()).write();
-        String text = unknown.replaceFirst("regente-run 3\n", "regente-run 3\nregente 0.3.0+abc-dirty\n");
+        String text = unknown.replaceFirst("regente-run 4\n", "regente-run 4\nregente 0.3.0+abc-dirty\n");
         String body = text.substring(0, text.lastIndexOf("end "));
         CRC32 sum = new CRC32();
         sum.update(body.getBytes(StandardCharsets.UTF_8));
@@ -126,7 +139,7 @@ class RunFileTest {
         String text = RunFile.of(failing()).write();
         assertRejected("hello\n", "this is no recorded run");
         assertRejected("", "this is no recorded run");
-        assertRejected(text.replace("regente-run 3", "regente-run 9"), "recorded by another version");
+        assertRejected(text.replace("regente-run 4", "regente-run 9"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
         assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not fit");
         for (int at = 20; at < text.length(); at += 97) {

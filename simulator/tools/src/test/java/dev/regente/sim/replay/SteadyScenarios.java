@@ -9,6 +9,7 @@ import dev.regente.sim.core.Latency;
 import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.election.Nomination;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
@@ -87,7 +88,12 @@ final class SteadyScenarios {
 
     /** Checks all guarantees, and that the simulator counts this scenario as one within the edge. */
     static void check(Scenario scenario) {
-        ScenarioRun.Outcome outcome = GeneratedRun.check(scenario);
+        check(new ElectionSystem(), scenario);
+    }
+
+    /** The same for another system. */
+    static void check(SystemUnderTest system, Scenario scenario) {
+        ScenarioRun.Outcome outcome = GeneratedRun.check(system, scenario);
         assertThat(outcome.findings()).as(scenario.name()).noneMatch(finding -> finding.detail()
                 .contains("outside the assumptions"));
         assertThat(outcome.report().get("electedAtMillis")).as(scenario.name()).isNotNull();

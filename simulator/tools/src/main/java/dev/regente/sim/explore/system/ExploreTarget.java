@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /**
  * The system to explore: one with a name, a scenario, or a moment of a recorded run.
@@ -34,10 +35,12 @@ public record ExploreTarget(
 
     /** Finds an explorable system, {@code RUN-FILE@TIME}, a scenario file or a bundled scenario. */
     public static ExploreTarget find(String name, Bounds bounds) throws IOException {
-        return find(name, bounds, what -> true);
+        return find(name, bounds, what -> true, UnaryOperator.identity());
     }
 
-    private static ExploreTarget find(String name, Bounds bounds, Predicate<Proposition> wanted) throws IOException {
+    private static ExploreTarget find(
+            String name, Bounds bounds, Predicate<Proposition> wanted, UnaryOperator<Scenario> asExplored)
+            throws IOException {
         var system = Explorable.named(name);
         if (system.isPresent()) {
             Bounds all = bounds.or(system.get().standard());
@@ -66,7 +69,7 @@ public record ExploreTarget(
             throw new ScenarioException(e.getMessage() + "; to be explored there is also " + names);
         }
         boolean file = Files.isRegularFile(Path.of(name));
-        return open(source, file ? source.text().lines().toList() : List.of(), bounds, wanted);
+        return open(source, file ? source.text().lines().toList() : List.of(), bounds, wanted, asExplored);
     }
 
     /** Returns the system of a counterexample file. */
@@ -74,15 +77,24 @@ public record ExploreTarget(
         // another expectation could end the replay before its last step
         Predicate<Proposition> wanted = what -> what.toString().equals(file.property());
         if (file.scenario().isEmpty()) {
-            return find(file.system(), file.bounds(), wanted);
+            return find(file.system(), file.bounds(), wanted, file::asExplored);
         }
         String text = String.join("\n", file.scenario()) + "\n";
-        return open(new ScenarioSource("the scenario in the file", text), file.scenario(), file.bounds(), wanted);
+        return open(
+                new ScenarioSource("the scenario in the file", text),
+                file.scenario(),
+                file.bounds(),
+                wanted,
+                file::asExplored);
     }
 
     private static ExploreTarget open(
-            ScenarioSource source, List<String> lines, Bounds bounds, Predicate<Proposition> wanted) {
-        Scenario scenario = source.scenario();
+            ScenarioSource source,
+            List<String> lines,
+            Bounds bounds,
+            Predicate<Proposition> wanted,
+            UnaryOperator<Scenario> asExplored) {
+        Scenario scenario = asExplored.apply(source.scenario());
         Bounds all = bounds.or(ScenarioModels.standard(scenario));
         Coverage coverage = Coverage.of(scenario, all, wanted);
         boolean hasFiles = source.files() != null && !source.files().texts().isEmpty();

@@ -1,0 +1,136 @@
+package dev.regente.election.protocol;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Roster;
+import dev.regente.election.kernel.StateFields;
+
+/**
+ * Lets the followers of a lost leader begin their nominations in the order of their rank. Each nomination asks all voters, so a
+ * failover in which all begin together costs a quadratic number of messages. Usually the best node has won before the next one's
+ * turn comes.
+ *
+ * <p>A node that waits answers and votes as usual, and begins at once if another node asks it to campaign. It waits only once for each
+ * lost leader, and for a bounded time, so better nodes that cannot win delay it but never stop it.
+ */
+public final class Stagger {
+    /** The timer that ends the wait. */
+    public static final String TURN = "TURN";
+
+    private static final String FIELD = "stagger";
+    /** Up to this many voters, at most two nodes are left to begin, and waiting would save next to nothing. */
+    private static final int SMALL_CLUSTER = 3;
+    /** The best four nodes have one turn each, and all others share the next. */
+    private static final int LAST_PLACE = 4;
+
+    private static final int TURNS_PER_TIMEOUT = 32;
+
+    private enum Phase {
+        /** Nothing delays a nomination. */
+        IDLE,
+        /** A better node has sent its pre-vote while this one still follows the leader: it may have noticed the loss first. */
+        FOREWARNED,
+        /** Waiting for the turn of this node. */
+        QUEUED,
+        /** Waiting for a better node that has sent its pre-vote. */
+        DEFERRING
+    }
+
+    private final Nominator.Confirmation confirmation;
+    private final LocalNode node;
+
+    private Phase phase = Phase.IDLE;
+    /** How many turns come before that of this node, while it is {@code QUEUED}. */
+    private int place;
+    /** When the pre-vote of the phase {@code FOREWARNED} arrived. */
+    private long forewarnedNanos;
+
+    /** Creates the stagger of one node. */
+    public Stagger(Nominator.Confirmation confirmation) {
+        this.confirmation = confirmation;
+        this.node = confirmation.node();
+    }
+
+    /** Starts to wait for the turn of this node, unless it is the best one that is left. */
+    public void leaderLost(NodeId leader) {
+        if (!applies() || confirmation.whyIneligible() != null) {
+            return;
+        }
+        place = (int) node.connectedPeers().stream()
+                .filter(peer -> !peer.equals(leader) && isBetter(peer))
+                .limit(LAST_PLACE)
+                .count();
+        if (phase == Phase.FOREWARNED && node.now() - forewarnedNanos < turnsNanos(LAST_PLACE)) {
+            defer();
+        } else if (place == LAST_PLACE) {
+            // with a lease store no pre-vote shows that a better node only waits for the end of the lease
+            waitFor(Phase.QUEUED, barredNanos() + turnsNanos(place));
+        } else if (place > 0) {
+            waitFor(Phase.QUEUED, turnsNanos(place));
+        }
+    }
+
+    private long turnsNanos(int turns) {
+        return turns * node.settings().timeoutNanos() / TURNS_PER_TIMEOUT;
+    }
+
+    /** Leaves the first better node that sends a pre-vote the time to win. Later pre-votes do not prolong the wait. */
+    public void preVoteReceived(NodeId from, ElectionMessage.PreCheck preVote) {
+        boolean isProbe = preVote.round() < 0;
+        if (!applies() || isProbe || !isBetter(from)) {
+            return;
+        }
+        if (phase == Phase.QUEUED) {
+            defer();
+        } else if (phase != Phase.DEFERRING && !confirmation.maySeekLeader()) {
+            phase = Phase.FOREWARNED;
+            forewarnedNanos = node.now();
+        }
+    }
+
+    private boolean applies() {
+        return node.settings().staggers() && node.roster().voters().size() > SMALL_CLUSTER;
+    }
+
+    private void defer() {
+        waitFor(Phase.DEFERRING, barredNanos() + node.deadlines().answerNanos() + turnsNanos(place));
+    }
+
+    private boolean isBetter(NodeId peer) {
+        Roster roster = node.roster();
+        return roster.contains(peer)
+                && roster.member(peer).role() == Roster.Role.VOTER
+                && roster.outranks(peer, node.self());
+    }
+
+    private long barredNanos() {
+        return confirmation.ownPreVoteAnswer().barredNanos();
+    }
+
+    private void waitFor(Phase next, long nanos) {
+        phase = next;
+        node.startTimer(TURN, nanos);
+    }
+
+    /** Whether this node must not begin a nomination by itself yet. */
+    public boolean isWaiting() {
+        return phase == Phase.QUEUED || phase == Phase.DEFERRING;
+    }
+
+    /** Ends the wait, because the turn has come or another node has won. */
+    public void stop() {
+        if (isWaiting()) {
+            node.stopTimer(TURN);
+        }
+        phase = Phase.IDLE;
+    }
+
+    /** Saves or restores this part of the kernel's state. Nothing is saved while idle, so recorded runs keep their fingerprints. */
+    public void fields(StateFields state) {
+        phase = state.optional(FIELD, phase != Phase.IDLE) ? state.constant(FIELD, phase) : Phase.IDLE;
+        if (phase == Phase.FOREWARNED) {
+            forewarnedNanos = state.number("forewarnedNanos", forewarnedNanos);
+        } else if (phase == Phase.QUEUED) {
+            place = state.integer("place", place);
+        }
+    }
+}
