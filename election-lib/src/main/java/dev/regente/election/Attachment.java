@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Two functions connect them: one turns events of the election into requests to your kernel, the other turns notices of your
  * kernel into requests to the election. Both are called on the event loop and must only translate.
  *
+ * <p>On a connection, the messages of attached kernels keep their order. Those of the election overtake them, so a kernel that sends more
+ * than the link carries delays no heartbeat. Up to 8 MiB wait for one peer; further messages are dropped.
+ *
  * @param <M> the messages of your protocol
  */
 public final class Attachment<M> {

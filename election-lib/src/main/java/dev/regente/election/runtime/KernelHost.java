@@ -199,8 +199,14 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     void sendToPeer(NodeId to, M message) {
-        if (!node.isCutOff(this, to)) {
-            node.mesh.send(to, channel, setup.codec().encode(understoodBy(to, message)));
+        if (node.isCutOff(this, to)) {
+            return;
+        }
+        byte[] payload = setup.codec().encode(understoodBy(to, message));
+        if (message instanceof ElectionMessage) {
+            node.mesh.send(to, channel, payload);
+        } else {
+            node.mesh.sendPaced(to, channel, payload);
         }
     }
 

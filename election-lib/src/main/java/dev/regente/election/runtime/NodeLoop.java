@@ -16,6 +16,7 @@ import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
 import dev.regente.election.tcp.OwnAddress;
+import dev.regente.election.wire.Parts;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -113,6 +114,7 @@ public final class NodeLoop {
         channels.add(PeerClocks.CHANNEL);
         channels.add(MEMBERS);
         channels.add(HISTORY);
+        channels.add(Parts.CHANNEL);
         this.config = store.secure(config).withChannels(channels);
         try {
             this.loop = new EventLoop("regente-" + config.self() + "-loop", new LoopOwner());

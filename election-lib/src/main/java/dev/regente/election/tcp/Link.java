@@ -11,6 +11,7 @@ import dev.regente.election.wire.Control;
 import dev.regente.election.wire.FrameAuthenticator;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
+import dev.regente.election.wire.Parts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -19,6 +20,7 @@ import java.nio.channels.ByteChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
 import java.util.List;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 
 /** One TCP connection, from its first packet to its end. Used on the event loop only. */
@@ -26,7 +28,7 @@ final class Link implements EventLoop.Selected {
     private static final long CLOSE_TIMEOUT_NANOS = 200_000_000L;
     private static final int MAX_READS = 4;
     private static final int DISCARD_BYTES = 4096;
-    /** The capacity of the send queue in bytes; frames that do not fit are dropped. */
+    /** The capacity of each of the two send queues in bytes; messages that do not fit are dropped. */
     private static final int MAX_QUEUED = 8 * Frames.MAX_FRAME;
 
     /** The states of a connection, in order. It can be closed in any of them. */
@@ -46,6 +48,8 @@ final class Link implements EventLoop.Selected {
     private final SelectionKey key;
     private final Frames.Reader in = new Frames.Reader(Frames.MAX_HELLO_FRAME);
     private final Frames.Queue out;
+    private final PacedQueue paced;
+    private final Parts parts = new Parts();
     private final LoopTimer deadline;
     private final InetAddress caller;
     private final PeerAuthentication authentication;
@@ -58,6 +62,9 @@ final class Link implements EventLoop.Selected {
     private Hello hello;
     /** The receiver of each channel of the peer; null for one that this node does not have. */
     private List<Mesh.Receiver> receivers = List.of();
+
+    /** The number of the peer's channel for parts of messages; 0 if it has none. */
+    private int peerPartsChannel;
 
     private boolean flushScheduled;
     private boolean receivedSinceTick = true;
@@ -76,6 +83,7 @@ final class Link implements EventLoop.Selected {
         this.peer = dialledPeer;
         this.dialled = dialledPeer != null;
         this.out = new Frames.Queue(MAX_QUEUED);
+        this.paced = new PacedQueue(out, MAX_QUEUED, mesh.loop::now);
         this.caller = dialled ? null : channel.socket().getInetAddress();
         this.authentication = PeerAuthentication.of(mesh, this, channel);
         this.state = dialled ? State.CONNECTING : firstState();
@@ -298,7 +306,18 @@ final class Link implements EventLoop.Selected {
             handleControl(payload);
         } else if (state != State.UP) {
             throw new MalformedMessage("a message before its greeting");
-        } else if (number <= receivers.size() && receivers.get(number - 1) != null) {
+        } else if (number == peerPartsChannel) {
+            Optional<byte[]> message = parts.join(payload);
+            if (message.isPresent()) {
+                deliver(parts.channel(), message.get());
+            }
+        } else {
+            deliver(number, payload);
+        }
+    }
+
+    private void deliver(int number, byte[] payload) throws MalformedMessage {
+        if (number <= receivers.size() && receivers.get(number - 1) != null) {
             receivers.get(number - 1).received(peer, payload);
         }
     }
@@ -339,7 +358,11 @@ final class Link implements EventLoop.Selected {
                 }
                 send(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER));
             }
-            case Control.PROBE_ANSWER -> reader.expectEnd();
+            case Control.PROBE_ANSWER -> {
+                reader.expectEnd();
+                paced.probeAnswered();
+                flushAfterEvent();
+            }
             default -> throw new MalformedMessage("a control frame of an unknown kind");
         }
     }
@@ -363,6 +386,10 @@ final class Link implements EventLoop.Selected {
         deadline.stop();
         in.maxFrame(Frames.MAX_FRAME + 1 + FrameAuthenticator.TAG_BYTES);
         receivers = hello.channels().stream().map(mesh::receiver).toList();
+        peerPartsChannel = hello.channels().indexOf(Parts.CHANNEL) + 1;
+        if (peerPartsChannel > 0) {
+            paced.splitOn(mesh.config.channels().indexOf(Parts.CHANNEL) + 1);
+        }
     }
 
     /**
@@ -372,7 +399,11 @@ final class Link implements EventLoop.Selected {
     void tick(int maxSilentTicks, long answerWithinNanos) {
         quietTicks = receivedSinceTick ? 0 : quietTicks + 1;
         receivedSinceTick = false;
-        boolean waiting = unanswered || out.pending() > 0;
+        if (state == State.UP && !paced.isEmpty()) {
+            paced.tick();
+            flushAfterEvent();
+        }
+        boolean waiting = unanswered || out.pending() > 0 || !paced.isEmpty();
         if (quietTicks >= maxSilentTicks || (quietTicks > 0 && waiting)) {
             probe(answerWithinNanos);
         }
@@ -383,7 +414,8 @@ final class Link implements EventLoop.Selected {
         if (!probing) {
             probing = true;
             deadline.start(withinNanos);
-            send(Frames.CONTROL, Control.ofKind(Control.PROBE));
+            paced.probe();
+            flushAfterEvent();
         }
     }
 
@@ -394,6 +426,16 @@ final class Link implements EventLoop.Selected {
         }
         // not for control frames: two idle sides would probe each other for ever
         unanswered |= number != Frames.CONTROL;
+        flushAfterEvent();
+        return true;
+    }
+
+    /** Queues a message of an attached protocol, which those of {@link #send} overtake. Returns false if it does not fit. */
+    boolean sendPaced(int number, byte[] payload) {
+        if (!paced.add(number, payload)) {
+            return false;
+        }
+        unanswered = true;
         flushAfterEvent();
         return true;
     }
@@ -439,6 +481,7 @@ final class Link implements EventLoop.Selected {
             return;
         }
         state = State.LEAVING;
+        paced.releaseAll();
         deadline.start(CLOSE_TIMEOUT_NANOS);
         flushAfterEvent();
     }

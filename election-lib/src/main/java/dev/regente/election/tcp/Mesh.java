@@ -242,15 +242,30 @@ public final class Mesh {
 
     /** Sends a message on a channel, numbered from 1. Returns false if the message was dropped. */
     public boolean send(NodeId to, int channel, byte[] payload) {
+        Link link = linkFor(to, payload);
+        return link != null && link.send(channel, payload);
+    }
+
+    /**
+     * Sends a message that must not delay those of {@link #send}: it waits here until the link has room. Such messages keep their order
+     * among themselves. Returns false if the message was dropped.
+     */
+    public boolean sendPaced(NodeId to, int channel, byte[] payload) {
+        Link link = linkFor(to, payload);
+        return link != null && link.sendPaced(channel, payload);
+    }
+
+    /** Returns the connection that can carry this message, or null. */
+    private Link linkFor(NodeId to, byte[] payload) {
         Peer peer = peers.find(to);
         if (payload.length >= Frames.MAX_FRAME) {
             warnings.warn(
                     to,
                     "a message of " + payload.length + " bytes for " + to + " was dropped: the most is "
                             + Frames.MAX_FRAME);
-            return false;
+            return null;
         }
-        return peer != null && peer.link != null && peer.link.send(channel, payload);
+        return peer == null ? null : peer.link;
     }
 
     /** Closes the connection with this peer, if there is one. The dialler makes a new one. */

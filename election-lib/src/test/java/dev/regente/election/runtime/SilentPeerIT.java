@@ -13,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
@@ -104,6 +105,31 @@ class SilentPeerIT {
         sendFrame(2, new byte[] {'z'});
         n1.awaitEvent("received z from n2");
         assertThat(n1.seen).doesNotContain("received x from n2", "received y from n2");
+    }
+
+    /** This peer has no channel for parts, like a node before release 0.6. */
+    @Test
+    void attachedKernelWaitsForTheAnswersToProbesAndOlderPeerGetsWholeMessages() throws Exception {
+        String large = "x".repeat(100_000);
+        replies = Map.of("up n2", large, "received more from n2", "behind the window");
+        connectPeer(LONG_TIMEOUT);
+        assertThat(new String(receiveFrame(), StandardCharsets.UTF_8)).isEqualTo(large);
+        assertThat(receiveFrame()).isEqualTo(Control.ofKind(Control.PROBE));
+
+        sendFrame(2, "more".getBytes(StandardCharsets.UTF_8));
+        n1.awaitEvent("received more from n2");
+        sendFrame(Frames.CONTROL, Control.ofKind(Control.PROBE));
+        assertThat(receiveBesideProbes()).as("overtakes the toy").isEqualTo(Control.ofKind(Control.PROBE_ANSWER));
+        sendFrame(Frames.CONTROL, Control.ofKind(Control.PROBE_ANSWER));
+        assertThat(new String(receiveBesideProbes(), StandardCharsets.UTF_8)).isEqualTo("behind the window");
+    }
+
+    private byte[] receiveBesideProbes() throws Exception {
+        byte[] payload = receiveFrame();
+        while (Arrays.equals(payload, Control.ofKind(Control.PROBE))) {
+            payload = receiveFrame();
+        }
+        return payload;
     }
 
     @Test

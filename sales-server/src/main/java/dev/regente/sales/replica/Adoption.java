@@ -14,6 +14,8 @@ final class Adoption {
     private static final String ASK = "ask";
     private static final String FETCH = "fetch";
 
+    private static final int MAX_DOUBLINGS = 3;
+
     private final ReplicaState state;
     private final ReplicaLog log;
 
@@ -24,6 +26,8 @@ final class Adoption {
 
     private Position upTo = Position.START;
     private Position after = Position.START;
+    /** How often the wait for a source has doubled. On a narrow link a full answer takes longer than the first wait. */
+    private int doublings;
 
     Adoption(ReplicaState state) {
         this.state = state;
@@ -52,6 +56,7 @@ final class Adoption {
         source = null;
         upTo = Position.START;
         after = Position.START;
+        doublings = 0;
         state.host.stopTimer(ASK);
         state.host.stopTimer(FETCH);
     }
@@ -105,7 +110,7 @@ final class Adoption {
     private void fetchAfter(Position position) {
         after = position;
         state.host.send(source, new ReplicaMessage.Fetch(term, after, upTo));
-        state.startTimer(FETCH, state.config.timing().fetch());
+        state.startTimer(FETCH, state.config.timing().fetch() << doublings);
     }
 
     // ---- on answers
@@ -197,7 +202,10 @@ final class Adoption {
     boolean onTimer(String timer) {
         switch (timer) {
             case ASK -> askForPromises();
-            case FETCH -> sourceFailed("silent");
+            case FETCH -> {
+                doublings = state.config.fixedResend() ? 0 : Math.min(doublings + 1, MAX_DOUBLINGS);
+                sourceFailed("silent");
+            }
             default -> {
                 return false;
             }
@@ -211,5 +219,7 @@ final class Adoption {
         source = fields.node("source", source);
         upTo = fields.value("upTo", upTo, Position::toValue, Position::of);
         after = fields.value("after", after, Position::toValue, Position::of);
+        // saved only if set, so that recorded runs keep their fingerprints
+        doublings = fields.optional("doublings", doublings > 0) ? fields.integer("doublings", doublings) : 0;
     }
 }

@@ -7,17 +7,23 @@ import java.time.Duration;
  *
  * @param timing durations
  * @param limits sizes
+ * @param fixedResend whether to resend after fixed times, however slow the link is, as up to release 0.5; for recorded runs and searches
  */
-public record ReplicaConfig(Timing timing, Limits limits) {
+public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
     /** The defaults of a server. */
     public static final ReplicaConfig DEFAULTS = new ReplicaConfig(Timing.DEFAULTS, Limits.DEFAULTS);
 
+    /** Creates a configuration that resends according to the round trip. */
+    public ReplicaConfig(Timing timing, Limits limits) {
+        this(timing, limits, false);
+    }
+
     /**
      * Durations in nanoseconds.
      *
-     * @param beat between two heartbeats of a coordinator; also the time after which it sends again
-     * @param fetch a source that is silent for this time has failed
+     * @param beat between two heartbeats of a coordinator; also the shortest time after which it sends again
+     * @param fetch a source that is silent for this time has failed; doubles with each such failure in a term
      * @param open a coordinator that does not serve after this time steps down
      * @param write a write that takes longer marks a disk too slow to lead
      * @param handOff for the target to catch up, and then for the election to use the hand-off

@@ -35,8 +35,13 @@ final class Replication {
         boolean probing = true;
         /** The index that the current probe compares. */
         long probe;
-        /** {@code compared} at the last heartbeat: without progress since then, a message was lost. */
+        /** {@code compared} at the last heartbeat: with fixed times, no progress since then counts as a loss. */
         long comparedAtBeat;
+        /**
+         * The first round that began after the oldest unanswered entries were sent; 0 if none is known. Its heartbeat travels behind
+         * them, so an answer to it without progress shows a loss, however long the round trip is.
+         */
+        long lossRound;
         /** The last index of each message not answered yet. */
         final ArrayDeque<Long> inFlight = new ArrayDeque<>();
 
@@ -70,6 +75,15 @@ final class Replication {
             }
         }
 
+        /** Whether entries were sent that it has not acknowledged. */
+        boolean isWaiting() {
+            return next - 1 > compared;
+        }
+
+        void resend() {
+            probeFrom(probing ? probe + 1 : compared + 1);
+        }
+
         boolean canSend(int window) {
             return probing ? inFlight.isEmpty() : inFlight.size() < window;
         }
@@ -94,6 +108,8 @@ final class Replication {
             probing = fields.flag("probing", probing);
             probe = fields.number("probe", probe);
             comparedAtBeat = fields.number("comparedAtBeat", comparedAtBeat);
+            // saved only if set, so that recorded runs keep their fingerprints
+            lossRound = fields.optional("lossRound", lossRound > 0) ? fields.number("lossRound", lossRound) : 0;
             ReplicaState.numbers(fields, "inFlight", inFlight);
         }
     }
@@ -186,9 +202,18 @@ final class Replication {
                 && follower.next <= log.lastIndex()
                 && follower.canSend(state.config.limits().window())) {
             List<Entry> batch = log.slice(follower.next, log.lastIndex(), state.config.limits());
+            if (follower.inFlight.isEmpty()) {
+                awaitNextRound(follower);
+            }
             send(follower, follower.next - 1, batch);
             follower.next += batch.size();
             follower.inFlight.add(follower.next - 1);
+        }
+    }
+
+    private void awaitNextRound(Follower follower) {
+        if (!state.config.fixedResend()) {
+            follower.lossRound = round + 1;
         }
     }
 
@@ -217,15 +242,14 @@ final class Replication {
         state.startTimer(BEAT, state.config.timing().beat());
     }
 
-    /** Sends heartbeats; for followers without progress since the last, searches again for the last common entry. */
+    /** Sends heartbeats, whose answers show lost entries. */
     boolean onTimer(String timer) {
         if (!timer.equals(BEAT)) {
             return false;
         }
         for (Follower follower : followers.values()) {
-            boolean waiting = follower.next - 1 > follower.compared;
-            if (waiting && follower.compared == follower.comparedAtBeat) {
-                follower.probeFrom(follower.probing ? follower.probe + 1 : follower.compared + 1);
+            if (state.config.fixedResend() && follower.isWaiting() && follower.compared == follower.comparedAtBeat) {
+                follower.resend();
             }
             follower.comparedAtBeat = follower.compared;
         }
@@ -264,7 +288,13 @@ final class Replication {
             return;
         }
         Follower follower = followers.get(from);
+        if (m.compared() > follower.compared) {
+            awaitNextRound(follower);
+        }
         follower.acknowledged(m);
+        if (follower.isWaiting() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
+            follower.resend();
+        }
         push(follower);
     }
 

@@ -245,6 +245,35 @@ class CoordinatorTest {
     }
 
     @Test
+    void entriesOnSlowLinkAreNotSentAgain() {
+        TestReplica node = TestReplica.serving();
+        node.fire("beat");
+        node.ask(new Propose(5, payload("a")));
+        node.ask(new Propose(6, payload("b")));
+        for (int i = 0; i < 40; i++) {
+            node.fire("beat");
+        }
+        // the answers to the heartbeat before the entries, to the first entry, and to the second
+        for (int compared = 1; compared <= 3; compared++) {
+            node.receive(N2, new Ack(1, 1, compared, 1, 1));
+            assertThat(node.output()).isEmpty();
+        }
+        node.receive(N2, new Ack(1, 1, 3, 1, 41));
+        assertThat(node.output()).isEmpty();
+    }
+
+    @Test
+    void waitForSourceDoublesWhileItsAnswersAreLate() {
+        TestReplica node = TestReplica.with(1, 1);
+        node.ask(new Lead(4));
+        node.makeDurable();
+        for (int millis : List.of(500, 1000, 2000, 4000, 4000)) {
+            assertThat(node.receive(N2, new Promised(4, at(2, 2)))).contains("start fetch " + millis + "ms");
+            node.fire("fetch");
+        }
+    }
+
+    @Test
     void handOffIsReadyWhenTargetKnowsThatAllEntriesAreCommitted() {
         TestReplica node = TestReplica.serving();
         node.ask(new Propose(5, payload("a")));

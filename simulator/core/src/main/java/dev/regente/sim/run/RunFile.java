@@ -17,7 +17,7 @@ import java.util.zip.CRC32;
  *
  * <ul>
  *   <li>{@code regente-run 4}: the version of the format; up to 2, closed connections overtook messages, and up to 3, nominations
- *       were not staggered
+ *       were not staggered and the sales log resent after fixed times
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
  *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
@@ -162,7 +162,7 @@ public record RunFile(
 
     /** The oldest format that can hold this run, so that a file of an earlier release is written as it was read. */
     private int oldestFormat() {
-        if (scenario.cluster().staggers()) {
+        if (scenario.cluster().staggers() || !scenario.cluster().fixedResend()) {
             return 4;
         }
         if (!scenario.network().closeOvertakes()) {
@@ -173,8 +173,9 @@ public record RunFile(
 
     /** Sets the keys whose values an older format implies: to those values, or to their defaults, which a file leaves out. */
     private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
-        Scenario result =
-                format > 3 ? scenario : scenario.with(scenario.cluster().withStagger(!implied));
+        Scenario result = format > 3
+                ? scenario
+                : scenario.with(scenario.cluster().withStagger(!implied).withFixedResend(implied));
         return format > 2
                 ? result
                 : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());

@@ -56,6 +56,7 @@ public record Scenario(
      * @param shuffled whether the seed draws the order of the ids: see {@link Scenario#arranged}
      * @param settings the settings for kernels, by name
      * @param staggers whether the library's Bully and Ring begin in the order of rank after the loss of a leader
+     * @param fixedResend whether the sales log resends after fixed times, and not according to the round trip
      */
     public record Cluster(
             String algorithm,
@@ -73,9 +74,10 @@ public record Scenario(
             Detector detector,
             boolean shuffled,
             Map<String, String> settings,
-            boolean staggers) {
+            boolean staggers,
+            boolean fixedResend) {
 
-        /** Creates a cluster that staggers its nominations. */
+        /** Creates a cluster that nominates and resends as the product does. */
         public Cluster(
                 String algorithm,
                 String safety,
@@ -108,7 +110,8 @@ public record Scenario(
                     detector,
                     shuffled,
                     settings,
-                    true);
+                    true,
+                    false);
         }
 
         /** Creates a cluster without settings for kernels. */
@@ -292,6 +295,11 @@ public record Scenario(
         /** A copy with or without staggered nominations. */
         public Cluster withStagger(boolean waitsForTurn) {
             return copy("stagger", waitsForTurn);
+        }
+
+        /** A copy whose sales log resends after fixed times, or according to the round trip. */
+        public Cluster withFixedResend(boolean isFixed) {
+            return copy("fixed-resend", isFixed);
         }
 
         /** A copy with another failure detector. */

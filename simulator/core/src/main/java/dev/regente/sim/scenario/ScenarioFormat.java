@@ -82,7 +82,8 @@ public final class ScenarioFormat {
                             SETTINGS,
                             List.of(),
                             it -> List.copyOf(it.settings().entrySet())),
-                    Key.optional("stagger", Forms.YES_OR_NO, true, Cluster::staggers)));
+                    Key.optional("stagger", Forms.YES_OR_NO, true, Cluster::staggers),
+                    Key.optional("fixed-resend", Forms.YES_OR_NO, false, Cluster::fixedResend)));
 
     private static final Block<Network> NETWORK = NetworkFormat.NETWORK;
 
@@ -266,7 +267,7 @@ public final class ScenarioFormat {
         v.<List<Map.Entry<String, String>>>next().forEach(each -> settings.put(each.getKey(), each.getValue()));
         return new Cluster(
                 algorithm, safety, ids, down, heartbeat, timeout, lease, policy, holdDown, starters, leader, without,
-                detector, shuffled, settings, v.next());
+                detector, shuffled, settings, v.next(), v.next());
     }
 
     /** The values of an axis: a list, or a map with a name for each. */

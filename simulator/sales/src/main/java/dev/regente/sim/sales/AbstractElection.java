@@ -53,10 +53,15 @@ final class AbstractElection implements Program, SystemRun {
     private long lastRequest;
 
     AbstractElection(int nodes, Set<ReplicaRule> removed, Storm storm) {
+        this(nodes, removed, storm, false);
+    }
+
+    AbstractElection(int nodes, Set<ReplicaRule> removed, Storm storm, boolean fixedResend) {
         this.roster = Roster.of(nodes);
         this.config = new ReplicaConfig(
                 new ReplicaConfig.Timing(20 * MILLI, 100 * MILLI, SECOND, SECOND / 2, SECOND / 2, SECOND, SECOND),
-                new ReplicaConfig.Limits(storm.batch(), 1_000, 64, 2, 64, 20, 2, 200));
+                new ReplicaConfig.Limits(storm.batch(), 1_000, 64, 2, 64, 20, 2, 200),
+                fixedResend);
         this.removed = removed;
         this.storm = storm;
         this.stepsLeft = storm.steps();

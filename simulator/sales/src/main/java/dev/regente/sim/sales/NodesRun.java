@@ -43,8 +43,7 @@ abstract class NodesRun implements Program, SystemRun {
     static final String ELECTION = "election";
     static final String REPLICA = ReplicaChecker.PART;
 
-    private static final ReplicaConfig CONFIG = new ReplicaConfig(
-            ReplicaConfig.Timing.DEFAULTS, new ReplicaConfig.Limits(8, 2_000, 256, 4, 64, 40, 8, 2_000));
+    private static final ReplicaConfig.Limits LIMITS = new ReplicaConfig.Limits(8, 2_000, 256, 4, 64, 40, 8, 2_000);
 
     /** The principal takes the lead back after it has been stable for this time. */
     private static final long HOLD_DOWN_NANOS = 3_000_000_000L;
@@ -90,7 +89,10 @@ abstract class NodesRun implements Program, SystemRun {
         return new ReplicaKernel(
                 members,
                 node,
-                CONFIG,
+                new ReplicaConfig(
+                        ReplicaConfig.Timing.DEFAULTS,
+                        LIMITS,
+                        scenario.cluster().fixedResend()),
                 index,
                 installed,
                 removed,

@@ -50,9 +50,11 @@ final class ReplicaCluster implements ExploredCluster {
         this.removed = Set.copyOf(removed);
         this.rejoins = rejoins;
         this.holders = holders.clone();
+        // a search fires timers at any moment, so fixed times give it every resend, with fewer states
         this.config = new ReplicaConfig(
                 ReplicaConfig.Timing.DEFAULTS,
-                new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024));
+                new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024),
+                true);
     }
 
     @Override

@@ -25,6 +25,10 @@ public final class ReplicaSystem implements SystemUnderTest {
             throw new ScenarioException("workload.app is one of " + Storm.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
-        return new AbstractElection(scenario.cluster().ids().size(), Set.of(), storm);
+        return new AbstractElection(
+                scenario.cluster().ids().size(),
+                Set.of(),
+                storm,
+                scenario.cluster().fixedResend());
     }
 }

@@ -84,6 +84,7 @@ class ReplayTest {
     }
 
     private static String fingerprint(SystemUnderTest system, Scenario scenario) {
-        return new ScenarioRun(system, scenario).run().fingerprint().toString();
+        Scenario released = scenario.with(scenario.cluster().withStagger(false).withFixedResend(true));
+        return new ScenarioRun(system, released).run().fingerprint().toString();
     }
 }

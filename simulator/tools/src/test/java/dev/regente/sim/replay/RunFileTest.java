@@ -82,7 +82,7 @@ class RunFileTest {
                 "rolling-crashes", BundledScenarios.find("rolling-crashes").orElseThrow());
         Conditions.Network far = new Conditions.Network(Latency.fixed(120_000_000), 0, 0, 0, 1, false);
         Scenario old = scenario.with(far.withCloseOvertaking(true), scenario.clocks(), scenario.storage())
-                .with(scenario.cluster().withStagger(false));
+                .with(scenario.cluster().withStagger(false).withFixedResend(true));
         RunFile recorded = RunFile.of(new ScenarioRun(old).run());
         assertThat(recorded.write()).startsWith("regente-run 1\n").doesNotContain("close-overtakes");
         assertThat(Replay.of(RunFile.parse(recorded.write()), line -> {}).differences())

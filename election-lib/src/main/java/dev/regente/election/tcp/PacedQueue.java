@@ -1,0 +1,119 @@
+package dev.regente.election.tcp;
+
+import dev.regente.election.wire.Control;
+import dev.regente.election.wire.Frames;
+import dev.regente.election.wire.Parts;
+import java.util.ArrayDeque;
+import java.util.function.LongSupplier;
+
+/**
+ * Holds back the messages of attached protocols, so that those of the election overtake them. They enter the frames of the connection
+ * in their order, as the {@link SendWindow} permits, and in {@link Parts} if the peer can join those. Used on the event loop only.
+ */
+final class PacedQueue {
+    private static final class Message {
+        final int channel;
+        final byte[] payload;
+
+        Message(int channel, byte[] payload) {
+            this.channel = channel;
+            this.payload = payload;
+        }
+    }
+
+    private final Frames.Queue out;
+    private final int maxBytes;
+    private final LongSupplier clock;
+    private final SendWindow window = new SendWindow();
+    private final ArrayDeque<Message> waiting = new ArrayDeque<>();
+
+    /** The number of the channel for parts; 0 if messages must stay whole. */
+    private int partsChannel;
+    /** How much of the first message has left as parts. */
+    private int offset;
+
+    private int waitingBytes;
+
+    /** Creates a queue for at most {@code maxBytes} bytes in front of these frames. */
+    PacedQueue(Frames.Queue out, int maxBytes, LongSupplier clock) {
+        this.out = out;
+        this.maxBytes = maxBytes;
+        this.clock = clock;
+    }
+
+    /** Splits large messages from now on, and sends their parts on this channel. */
+    void splitOn(int channel) {
+        partsChannel = channel;
+    }
+
+    /** Adds a message, or returns false if it does not fit. */
+    boolean add(int channel, byte[] payload) {
+        if (frameBytes(payload) > maxBytes - waitingBytes) {
+            return false;
+        }
+        waiting.add(new Message(channel, payload));
+        waitingBytes += frameBytes(payload);
+        release();
+        return true;
+    }
+
+    private static int frameBytes(byte[] payload) {
+        return Frames.PREFIX + 1 + payload.length;
+    }
+
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Sends a probe. All probes of the connection must be sent here, because their answers are told apart only by their order. */
+    void probe() {
+        if (out.add(Frames.CONTROL, Control.ofKind(Control.PROBE))) {
+            window.probeSent(clock.getAsLong());
+        }
+    }
+
+    void probeAnswered() {
+        window.probeAnswered(clock.getAsLong());
+        release();
+    }
+
+    /** Called about once a second. */
+    void tick() {
+        window.expireProbes(clock.getAsLong());
+        release();
+    }
+
+    /** Passes on all messages regardless of the window, because the connection ends. */
+    void releaseAll() {
+        boolean fits = true;
+        while (fits && !waiting.isEmpty()) {
+            fits = releaseFrame();
+        }
+    }
+
+    private void release() {
+        do {
+            if (window.needsProbe()) {
+                probe();
+            }
+        } while (!waiting.isEmpty() && window.isOpen() && releaseFrame());
+    }
+
+    /** Passes on the first message or its next part. Returns false if that does not fit. */
+    private boolean releaseFrame() {
+        Message first = waiting.element();
+        boolean isWhole = partsChannel == 0 || first.payload.length <= Parts.BYTES;
+        byte[] payload = isWhole ? first.payload : Parts.cut(first.channel, first.payload, offset);
+        if (!out.add(isWhole ? first.channel : partsChannel, payload)) {
+            return false;
+        }
+        window.sent(frameBytes(payload));
+        offset += Parts.BYTES;
+        if (isWhole || offset >= first.payload.length) {
+            waiting.remove();
+            waitingBytes -= frameBytes(first.payload);
+            offset = 0;
+        }
+        return true;
+    }
+}

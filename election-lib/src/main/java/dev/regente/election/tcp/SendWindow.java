@@ -1,0 +1,97 @@
+package dev.regente.election.tcp;
+
+import java.util.ArrayDeque;
+
+/**
+ * Limits the bytes of attached protocols that are on their way over one connection, because a heartbeat has to wait behind them. They
+ * may lie in the buffers of sockets, routers and proxies, so only the peer can tell that they have arrived: it answers the probes that
+ * follow them, in their order. The window is what the link carries in its shortest round trip, and in 50 ms more.
+ *
+ * <p>Reads no clock: times are arguments, in nanoseconds.
+ */
+final class SendWindow {
+    static final int MIN_BYTES = 8 * 1024;
+
+    /** How long a heartbeat should wait at most. */
+    private static final long TARGET_DELAY_NANOS = 50_000_000;
+    /** The most that waits, however fast the link has been: it may become narrow at any moment. */
+    private static final int MAX_WAITING_BYTES = 32 * 1024;
+    /** This much of a round trip is the work of the two nodes, during which bytes wait and do not travel. */
+    private static final long PROCESSING_NANOS = 1_000_000;
+    /** After this time the shortest round trip is measured again, as the route may have changed, and an answer counts as lost. */
+    private static final long EXPIRY_NANOS = 10_000_000_000L;
+
+    /** Less than the smallest window, so that it never closes without a probe. */
+    private static final int BYTES_PER_PROBE = MIN_BYTES / 2;
+
+    /**
+     * A probe without an answer.
+     *
+     * @param sentBytes all bytes before it
+     * @param aheadBytes those of them that were not known to have arrived when it was sent
+     */
+    private record Probe(long atNanos, long sentBytes, long aheadBytes) {}
+
+    private final ArrayDeque<Probe> probes = new ArrayDeque<>();
+    private long sentBytes;
+    private long probedBytes;
+    private long arrivedBytes;
+
+    private double bytesPerNano;
+    private long shortestTripNanos = Long.MAX_VALUE;
+    private long shortestTripAtNanos;
+
+    /** The present size of the window. */
+    long bytes() {
+        double travelling = bytesPerNano * Math.max(0, shortestTripNanos - PROCESSING_NANOS);
+        double waiting = Math.min(bytesPerNano * TARGET_DELAY_NANOS, MAX_WAITING_BYTES);
+        return Math.max(MIN_BYTES, (long) (travelling + waiting));
+    }
+
+    boolean isOpen() {
+        return sentBytes - arrivedBytes < bytes();
+    }
+
+    void sent(int count) {
+        sentBytes += count;
+    }
+
+    /** Whether a probe must follow now. */
+    boolean needsProbe() {
+        return sentBytes - probedBytes >= BYTES_PER_PROBE;
+    }
+
+    /** Records a probe, whatever its purpose. */
+    void probeSent(long nowNanos) {
+        probes.add(new Probe(nowNanos, sentBytes, sentBytes - arrivedBytes));
+        probedBytes = sentBytes;
+    }
+
+    /** Handles the answer to the oldest probe. */
+    void probeAnswered(long nowNanos) {
+        Probe probe = probes.poll();
+        if (probe == null) {
+            return;
+        }
+        arrivedBytes = probe.sentBytes();
+        long tripNanos = Math.max(1, nowNanos - probe.atNanos());
+        boolean metNoQueue = probe.aheadBytes() <= 2 * MIN_BYTES;
+        if (tripNanos <= shortestTripNanos || (metNoQueue && nowNanos - shortestTripAtNanos > EXPIRY_NANOS)) {
+            // the bytes that travel stay the same: a rate from the old route says nothing about the new one
+            bytesPerNano *= Math.min(1, (double) shortestTripNanos / tripNanos);
+            shortestTripNanos = tripNanos;
+            shortestTripAtNanos = nowNanos;
+        }
+        // a quick answer to few bytes only shows that there was little to send
+        double measured = (double) probe.aheadBytes() / tripNanos;
+        boolean isCongested = tripNanos - shortestTripNanos > TARGET_DELAY_NANOS;
+        bytesPerNano = isCongested ? measured : Math.max(bytesPerNano, measured);
+    }
+
+    /** Gives up old probes. A peer whose queue is full drops its answers, and the window must not stay closed for that. */
+    void expireProbes(long nowNanos) {
+        while (!probes.isEmpty() && nowNanos - probes.element().atNanos() > EXPIRY_NANOS) {
+            arrivedBytes = probes.remove().sentBytes();
+        }
+    }
+}
