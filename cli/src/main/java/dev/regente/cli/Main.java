@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.security.Security;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -79,6 +80,9 @@ public final class Main {
     /** The property for how many seconds the JVM caches the address of a host name. */
     private static final String ADDRESS_CACHE_SECONDS = "sun.net.inetaddr.ttl";
 
+    /** The security property for how many seconds the JVM remembers that a name was not found. */
+    private static final String FAILURE_CACHE_SECONDS = "networkaddress.cache.negative.ttl";
+
     private Main() {}
 
     /** Runs the command and ends the process with its exit code. */
@@ -97,6 +101,10 @@ public final class Main {
         }
         if (args.length > 0 && SERVERS.contains(args[0])) {
             endWithFailedThread(args[0]);
+            if ("10".equals(Security.getProperty(FAILURE_CACHE_SECONDS))) {
+                // the JDK's default; the name of a container does not exist while it restarts
+                Security.setProperty(FAILURE_CACHE_SECONDS, "1");
+            }
         }
         int status;
         try {

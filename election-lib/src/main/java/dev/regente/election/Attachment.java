@@ -20,8 +20,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,7 @@ public final class Attachment<M> {
     private Function<ElectionEvent, List<Ask>> fromElection = event -> List.of();
     private Function<Notice, List<ElectionRequest>> toElection = notice -> List.of();
     private @Nullable MemberChanges memberChanges;
+    private @Nullable LongFunction<Ask> returnedFromCopy;
     private Predicate<Notice> tap = notice -> false;
     private Consumer<Notice> listener = notice -> {};
     private Consumer<Explanation> explanations = explanation -> {};
@@ -115,6 +118,18 @@ public final class Attachment<M> {
     /** Lets the {@linkplain Election#members members} of the cluster change. Without this they stay as the settings name them. */
     public Attachment<M> followsMembers(MemberChanges changes) {
         memberChanges = changes;
+        return this;
+    }
+
+    /**
+     * Tells the kernel when the election finds that its stores may lack what was written in this node's name: a clone of the node has taken part,
+     * or the disk was rolled back unnoticed. A kernel that votes or acknowledges writes must then act as after a start from a {@linkplain
+     * dev.regente.election.kernel.Restored#copy copy}. The request may be repeated after a restart.
+     *
+     * @param request creates the request from a random number. Called on the event loop
+     */
+    public Attachment<M> whenReturnedFromCopy(LongFunction<Ask> request) {
+        returnedFromCopy = Objects.requireNonNull(request, "request");
         return this;
     }
 
@@ -187,6 +202,13 @@ public final class Attachment<M> {
     void passMembers(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
+        }
+    }
+
+    /** Tells the kernel that its stores may lack what another process has written. On the event loop. */
+    void passReturn() {
+        if (returnedFromCopy != null) {
+            host.requestNow(returnedFromCopy.apply(ThreadLocalRandom.current().nextLong()));
         }
     }
 

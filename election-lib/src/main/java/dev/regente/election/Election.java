@@ -197,7 +197,7 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Returns why this voter may not vote now, for instance after it lost its disk, and what to do about it. Empty if it may vote, and on
+     * Returns why this voter may not vote now, for instance after it lost its disk or while a write hangs, and what to do about it. Empty if it may vote, and on
      * an observer.
      */
     public Optional<String> whyMute() {

@@ -18,8 +18,11 @@ import dev.regente.election.storage.NodeStorage;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +61,9 @@ final class Generation implements NodeLoop.Owner {
     /** The port of the generation that has failed; 0 for the configured one. */
     private int port;
 
+    /** Whether a file of the data directory was deleted while this generation ran. */
+    private volatile boolean hasLostFile;
+
     Generation(Owner node, ElectionConfig config, CallbackThread callbacks) {
         this.node = node;
         this.config = config;
@@ -80,9 +86,22 @@ final class Generation implements NodeLoop.Owner {
         } else if (previous != null && config.data().isEmpty()) {
             storage = previous.storage; // its votes are in memory
         } else {
+            if (previous != null && (keepsPort || previous.hasLostFile)) {
+                previous.refuseIfDeleted();
+            }
             storage = NodeStorage.open(config.data(), config.cluster(), config.self());
         }
         checkThreads = new CheckThreads("regente-" + config.self() + "-eligibility");
+    }
+
+    /** Keeps the next generation from creating the data directory again: an empty one could give tokens twice. */
+    private void refuseIfDeleted() throws StorageException {
+        Optional<Path> missing = storage.findDeletedFile().filter(Files::notExists);
+        if (missing.isPresent()) {
+            throw new StorageException(
+                    missing.get() + " was deleted while this node ran: put the data directory back, or replace"
+                            + " the node as after a lost disk");
+        }
     }
 
     /** Becomes a candidate of the lease store of this configuration. Blocks. */
@@ -158,6 +177,13 @@ final class Generation implements NodeLoop.Owner {
     @Override
     public void stopped(String reason, boolean hasFailed) {
         drivers.forEach(driver -> driver.state.broken(reason, hasFailed && node.canRestart(), NanoClock.nanos()));
+    }
+
+    @Override
+    public Optional<Path> findDeletedFile() {
+        Optional<Path> deleted = storage.findDeletedFile();
+        hasLostFile = deleted.isPresent();
+        return deleted;
     }
 
     @Override

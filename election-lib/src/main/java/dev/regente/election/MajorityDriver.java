@@ -42,6 +42,27 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     // --- this voter
 
     @Override
+    void started() {
+        super.started();
+        // the last process may have ended after the election had stored its return, and before an attached kernel had
+        loop().run(() -> {
+            if (kernel.record().disk().returned()) {
+                attachments.forEach(Attachment::passReturn);
+            }
+        });
+    }
+
+    @Override
+    public void cloneIsRunning(NodeId toldBy) {
+        ask(new ElectionAsk.CloneIsRunning(toldBy));
+    }
+
+    @Override
+    public void diskProblem(String reason) {
+        ask(new ElectionAsk.DiskProblem(reason));
+    }
+
+    @Override
     public void explained(Explanation explanation, long nanos) {
         if (explanation.key().equals(Explanation.STALE_DISK)) {
             LOG.error("{} neither leads nor votes any more: {}", config.self(), kernel.whyMute());
@@ -52,6 +73,18 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
                     config.self(),
                     peer,
                     explanation.detail("reason").orElse(""));
+        } else if (explanation.key().equals(ElectionKernel.RETURNED_FROM_COPY)) {
+            LOG.warn(
+                    "{} hears from {} that another process has used its id and a copy of its data, or that its disk was rolled back."
+                            + " It has no vote until all other voters have answered it. If a clone of it runs, stop one of the two",
+                    config.self(),
+                    explanation.detail("toldBy").orElse(""));
+            attachments.forEach(Attachment::passReturn);
+            if (!attachments.isEmpty()) {
+                // the new boot number would overtake their queued messages, which peers would then take for those of
+                // the returned node
+                loop().reconnect("this node returns as a copy");
+            }
         }
         super.explained(explanation, nanos);
     }
@@ -101,6 +134,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
 
     @Override
     public void connected(NodeId peer, String profile) {
+        ask(new ElectionAsk.Session(peer, loop().connectedSession(peer)));
         if (memberService != null && changed != null && loop().comparesHistory(peer)) {
             ask(new ElectionAsk.TellMembers(peer));
         }

@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * lost too.
  *
  * <p>A disk that returned from an older copy may lack votes in the same way. It replaces its own newer version without an
- * operator, because nobody else can have that.
+ * operator, because nobody else can have that. So does a running node after a clone of it has taken part.
  */
 final class Admission {
     static final String RETRY = "ADMISSION";
@@ -69,6 +69,9 @@ final class Admission {
 
     private long longestLeaseNanos;
 
+    /** Why the host cannot write to this disk for now; empty if it can. */
+    private String diskProblem = "";
+
     Admission(LocalNode node, Voter voter, Outbox outbox, Peers peers, Follower follower, Listener listener) {
         this.node = node;
         this.voter = voter;
@@ -99,6 +102,9 @@ final class Admission {
             return "its disk is stale: it was old or empty at a start, and " + shownBy + " has later members. Only this"
                     + " node has what it accepted since then, under tokens up to " + voter.promisedTerm()
                     + ". Save that, move the data directory away, and run node replace";
+        }
+        if (!diskProblem.isEmpty() && node.votes()) {
+            return diskProblem;
         }
         if (replacing && awaitsMembers()) {
             return "replaces a lost disk, and its peers list it as " + (node.votes() ? "the only voter" : "an observer")
@@ -132,6 +138,11 @@ final class Admission {
         }
         return "a new disk: waits to hear whether " + new TreeSet<>(otherVotersExcept(knowThisDisk))
                 + " knew another one";
+    }
+
+    /** Makes this voter non-voting for this reason; an empty one ends that. */
+    void setDiskProblem(String problem) {
+        diskProblem = problem;
     }
 
     /** Whether the settings name nobody who could accept this disk as a voter, and no running node has named the members yet. */
@@ -336,9 +347,47 @@ final class Admission {
 
     /** A peer knows of a newer record of this disk than it has: it must not vote until it knows how it has voted. */
     private void returnedFromCopy(NodeId toldBy) {
-        node.explain("returned-from-copy", "toldBy", toldBy, "promised", voter.promisedTerm());
+        node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
         listener.lostVote();
         requestOwnVotes();
+    }
+
+    /** A peer is connected with another live process of this disk. Neither can know how the other one votes. */
+    void cloneIsRunning(NodeId toldBy) {
+        // the peer repeats this for as long as both run
+        if (node.started() && node.votes() && admitted() && !node.otherVoters().isEmpty()) {
+            superseded(toldBy, 0);
+        }
+    }
+
+    /** Handles a refusal that may say that this process lacks the votes of another one, also if it is waiting for its votes already. */
+    boolean handleSuperseded(NodeId from, ReplaceRefused refusal) {
+        // a peer of release 0.5.0 or earlier names no boot number
+        boolean isReturned = refusal.reason().equals(ReplaceRefused.RETURNED) && node.votes() && admitted();
+        if (refusal.toBoot() != node.boot() || (refusal.usedBoot() == 0 && !isReturned)) {
+            return false;
+        }
+        superseded(from, refusal.usedBoot());
+        return true;
+    }
+
+    /** Gives up the vote, and starts again as a copy of the disk would, in a boot above {@code usedBoot}. */
+    private void superseded(NodeId toldBy, int usedBoot) {
+        listener.lostVote();
+        voter.markSuperseded(usedBoot);
+        node.explain(ElectionKernel.RETURNED_FROM_COPY, "toldBy", toldBy, "promised", voter.promisedTerm());
+        // the other process may have voted after these answers were given
+        accepted.clear();
+        alsoLost.clear();
+        forced &= !isReturned();
+        replacing |= isReturned();
+        if (replacing && node.votes()) {
+            requestReplacement();
+            scheduleRetry();
+            replaceIfAccepted();
+        } else {
+            node.connectedPeers().forEach(this::sendGreeting);
+        }
     }
 
     /** Asks all other voters for the votes that a newer version of this disk may have given. */
@@ -414,5 +463,7 @@ final class Admission {
         } else {
             alsoLost.clear();
         }
+        diskProblem =
+                state.optional("diskProblem", !diskProblem.isEmpty()) ? state.text("diskProblem", diskProblem) : "";
     }
 }

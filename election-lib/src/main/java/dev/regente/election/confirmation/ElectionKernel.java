@@ -32,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * <p>This class receives the events and passes them to the parts that the description of the package names.
  */
 public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Handler<ElectionMessage> {
+    /** The key of the explanation that this node, while it runs, has found that it may lack votes that were given in its name. */
+    public static final String RETURNED_FROM_COPY = "returned-from-copy";
+
     private static final String STEP_DOWN_END = "STAND-AGAIN";
 
     private final LocalNode node;
@@ -180,9 +183,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
         return historyCheck.isStale();
     }
 
-    /** Whether this peer or this node has another history (R15). Kernels beside the election must then not hear each other. */
+    /**
+     * Whether this peer or this node has another history (R15), or a clone has superseded the peer's process (R13). Kernels beside the
+     * election must then not hear each other.
+     */
     public boolean ignores(NodeId peer) {
-        return historyCheck.ignores(peer);
+        return historyCheck.ignores(peer) || peers.processes.isSuperseded(peer);
     }
 
     /** Explains which node leads, or why none does, as this node sees it. */
@@ -397,6 +403,12 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             if (node.started() && !historyCheck.isStale()) {
                 roles.members.tell(tell.peer());
             }
+        } else if (ask instanceof ElectionAsk.Session session) {
+            peers.processes.connected(session.peer(), session.number());
+        } else if (ask instanceof ElectionAsk.CloneIsRunning clone) {
+            admission.cloneIsRunning(clone.toldBy());
+        } else if (ask instanceof ElectionAsk.DiskProblem problem) {
+            setDiskProblem(problem.reason());
         } else if (ask instanceof ElectionAsk.NewCluster) {
             historyCheck.markRestored();
         } else if (ask instanceof ElectionAsk.Close) {
@@ -404,6 +416,15 @@ public final class ElectionKernel implements Kernel<ElectionMessage>, Event.Hand
             closed = true;
         } else {
             node.explain("ignored-request", "request", ask);
+        }
+    }
+
+    private void setDiskProblem(String reason) {
+        admission.setDiskProblem(reason);
+        if (!reason.isEmpty()) {
+            roles.resign(Reason.STORAGE_FAILED);
+        } else if (node.started()) {
+            roles.startNomination();
         }
     }
 

@@ -46,14 +46,25 @@ public final class KnownDisks {
         return Arrays.binarySearch(nodes, node.number()) >= 0;
     }
 
+    /** The boot number with which this node's disk last returned from a copy; 0 if none is known. */
+    int returnedBoot(NodeId node) {
+        int place = Arrays.binarySearch(nodes, node.number());
+        return place < 0 ? 0 : returnedBoot((Value.Rec) records.get(place));
+    }
+
+    static int returnedBoot(Value.Rec peer) {
+        return peer.has("boot") ? peer.integer("boot") : 0;
+    }
+
     /** Adds or replaces the disk of a node. */
-    KnownDisks with(NodeId node, long identity) {
+    KnownDisks with(NodeId node, long identity, int returnedBoot) {
         int found = Arrays.binarySearch(nodes, node.number());
         int place = found < 0 ? -found - 1 : found;
         int added = found < 0 ? 1 : 0;
         List<Value> more = new ArrayList<>(records.size() + added);
         more.addAll(records.subList(0, place));
-        more.add(Value.rec("peer").with("node", node).with("identity", identity));
+        Value.Rec peer = Value.rec("peer").with("node", node).with("identity", identity);
+        more.add(returnedBoot == 0 ? peer : peer.with("boot", returnedBoot));
         more.addAll(records.subList(place + 1 - added, records.size()));
         return new KnownDisks(
                 Collections.unmodifiableList(more),

@@ -30,6 +30,7 @@ final class PeerMessages {
     private final LocalNode node;
     private final Voter voter;
     private final Peers peers;
+    private final PeerProcesses processes;
     private final Admission admission;
     private final PeerDisks disks;
     private final RoleChanges roles;
@@ -48,6 +49,7 @@ final class PeerMessages {
         this.node = node;
         this.voter = voter;
         this.peers = peers;
+        this.processes = peers.processes;
         this.admission = admission;
         this.disks = disks;
         this.roles = roles;
@@ -77,8 +79,23 @@ final class PeerMessages {
             node.explain("ignored-unknown-node", "from", from);
             return;
         }
+        boolean isNewestProcess = processes.accepts(from, message);
+        if (body instanceof ReplaceRefused refused
+                && processes.hasSession(from)
+                && admission.handleSuperseded(from, refused)) {
+            return;
+        }
         if (body instanceof ReplaceRequest) {
+            // A superseded process has raised its boot number when this answer arrives, and ignores it. One of release
+            // 0.5.0 or
+            // earlier does so only after its admission, and is not heard until then
             disks.handleReplaceRequest(from, message.boot(), message.identity());
+            return;
+        }
+        if (!isNewestProcess) {
+            if (body instanceof Greeting) {
+                disks.tellReturned(from, message.boot());
+            }
             return;
         }
         if (body instanceof ReplaceAccepted accepted) {

@@ -14,6 +14,8 @@ final class Peers {
     private final Voter voter;
     private final Outbox outbox;
 
+    final PeerProcesses processes;
+
     private final TreeMap<NodeId, Integer> boots = new TreeMap<>();
     /** When the last message of each peer arrived. */
     private final TreeMap<NodeId, Long> lastHeardNanos = new TreeMap<>();
@@ -29,6 +31,7 @@ final class Peers {
         this.node = node;
         this.voter = voter;
         this.outbox = outbox;
+        this.processes = new PeerProcesses(node, voter);
     }
 
     /** The newest boot number that was received from this peer, 0 if none was. */
@@ -122,5 +125,6 @@ final class Peers {
         } else {
             returnedBoots.clear();
         }
+        processes.fields(state);
     }
 }

@@ -83,8 +83,14 @@ public record TermRecord(
             return new Disk(self, identity, nextBoot, peers, false, voted || replacing, newCopy, voted);
         }
 
-        Disk withPeer(NodeId peer, long peerIdentity) {
-            return new Disk(self, identity, boot, peers.with(peer, peerIdentity), admitted, replacing, copy, returned);
+        /** Continues in a boot above its own and above one that another process has used. */
+        Disk withBootAbove(int usedBoot) {
+            return new Disk(self, identity, Math.max(boot, usedBoot) + 1, peers, admitted, replacing, copy, returned);
+        }
+
+        Disk withPeer(NodeId peer, long peerIdentity, int returnedBoot) {
+            KnownDisks known = peers.with(peer, peerIdentity, returnedBoot);
+            return new Disk(self, identity, boot, known, admitted, replacing, copy, returned);
         }
     }
 
@@ -191,7 +197,8 @@ public record TermRecord(
         }
         KnownDisks peers = KnownDisks.NONE;
         for (Value each : rec.seq("peers")) {
-            peers = peers.with(((Value.Rec) each).node("node"), ((Value.Rec) each).num("identity"));
+            Value.Rec peer = (Value.Rec) each;
+            peers = peers.with(peer.node("node"), peer.num("identity"), KnownDisks.returnedBoot(peer));
         }
         return new TermRecord(
                 rec.num("promisedTerm"),

@@ -47,6 +47,9 @@ final class Voter {
     /** Whether a write has failed. No vote or acknowledgement may be given any more then (R1). */
     private boolean writeFailed;
 
+    /** Whether another process has used a copy of this disk before this one was admitted. */
+    private boolean hasClone;
+
     Voter(LocalNode node, Outbox outbox) {
         this.node = node;
         this.outbox = outbox;
@@ -296,9 +299,20 @@ final class Voter {
         node.setBoot(node.identity(), record.boot());
     }
 
-    /** Whether the host has ever recognised this disk as a copy. */
+    /** Records that another process has used a copy of this disk, and continues in a boot above {@code usedBoot}. */
+    void markSuperseded(int usedBoot) {
+        // a vote that waits for its write would leave with the new boot number, and count
+        outbox.clear();
+        TermRecord.Disk disk = record.disk();
+        // a disk that was never admitted may not be this node's at all: the clone counts only at its admission
+        hasClone |= !disk.admitted() && !disk.returned();
+        write((disk.admitted() ? disk.returned(disk.copy()) : disk).withBootAbove(usedBoot));
+        node.setBoot(node.identity(), record.boot());
+    }
+
+    /** Whether this disk is known to be a copy, or to have one that was used. */
     boolean isCopy() {
-        return record.disk().copy() != 0 && node.enforces(Rule.MUTE_WHEN_RETURNED);
+        return (record.disk().copy() != 0 || hasClone) && node.enforces(Rule.MUTE_WHEN_RETURNED);
     }
 
     /** Admits this disk in the place of a lost one, whose barriers it cannot know: it waits as after a restart. */
@@ -311,7 +325,12 @@ final class Voter {
 
     /** Stores the identity of a peer. Returns the ticket of the write. */
     long storeIdentity(NodeId peer, long identity) {
-        return write(record.disk().withPeer(peer, identity));
+        return write(record.disk().withPeer(peer, identity, 0));
+    }
+
+    /** Stores the boot number with which the disk of a peer has returned from a copy. */
+    void storeReturnedBoot(NodeId peer, long identity, int boot) {
+        write(record.disk().withPeer(peer, identity, boot));
     }
 
     /** R14: stores the members. Returns the ticket of the write. */
@@ -342,6 +361,8 @@ final class Voter {
         barrierUntilNanos = state.number("barrierUntilNanos", barrierUntilNanos);
         quarantineUntilNanos = state.number("quarantineUntilNanos", quarantineUntilNanos);
         writeFailed = state.flag("mute", writeFailed);
+        // saved only if it is true, so that recorded runs keep their fingerprints
+        hasClone = state.optional("hasClone", hasClone) && state.flag("hasClone", hasClone);
         outbox.fields(state);
     }
 }

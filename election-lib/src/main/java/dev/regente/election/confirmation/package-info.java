@@ -17,7 +17,7 @@
  * one job each: {@link dev.regente.election.confirmation.PreVotes} (R9), {@link dev.regente.election.confirmation.LeadershipTransfers}
  * (R8), {@link dev.regente.election.confirmation.PreferredLeaderTakeover} and {@link dev.regente.election.confirmation.FlapDamping} (R10),
  * {@link dev.regente.election.confirmation.CandidateCheck}, and {@link dev.regente.election.confirmation.Admission} with {@link
- * dev.regente.election.confirmation.Peers} and {@link dev.regente.election.confirmation.PeerDisks} (R13),
+ * dev.regente.election.confirmation.Peers}, {@link dev.regente.election.confirmation.PeerProcesses} and {@link dev.regente.election.confirmation.PeerDisks} (R13),
  * {@link dev.regente.election.confirmation.Reconfiguration} (R14) and {@link
  * dev.regente.election.confirmation.MembershipHistoryCheck} (R15).
  */

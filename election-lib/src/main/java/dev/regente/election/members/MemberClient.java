@@ -38,12 +38,14 @@ public final class MemberClient {
     }
 
     private final Transport transport;
+    private final Map<NodeId, String> given;
     private final Map<NodeId, String> addresses;
     /** The node that answered last as the leader; it is asked first. */
     private @Nullable NodeId lastLeader;
 
     /** @param addresses the nodes to ask first; they name the others */
     public MemberClient(Map<NodeId, String> addresses, Transport transport) {
+        this.given = Map.copyOf(addresses);
         this.addresses = new LinkedHashMap<>(addresses);
         this.transport = transport;
     }
@@ -60,7 +62,11 @@ public final class MemberClient {
         Listing best = null;
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
-            String place = node + " at " + addresses.get(node);
+            if (asked.contains(place(node)) && given.containsKey(node)) {
+                // the address that the members have stored may be older than the given one
+                addresses.put(node, given.get(node));
+            }
+            String place = place(node);
             if (!asked.add(place)) {
                 continue;
             }
@@ -84,6 +90,10 @@ public final class MemberClient {
         }
         lastLeader = null;
         return best == null ? new Refused("no node answers" + problems) : best;
+    }
+
+    private String place(NodeId node) {
+        return node + " at " + addresses.get(node);
     }
 
     /** Queues the members that a node has named, its leader first: the node knows best where that one is. */

@@ -35,7 +35,9 @@ public final class StoredMembers {
         List<String> warnings = new ArrayList<>();
         if (own.isPresent() && !own.get().address().equals(settings.address())) {
             warnings.add("the other nodes look for it at " + own.get().address() + ", and its settings say "
-                    + settings.address() + ": start it with the former, or give the command: move " + place);
+                    + settings.address()
+                    + ": only nodes whose settings say the same find it there. To store the new address, give the command: move "
+                    + place);
         }
         if (settings.votes() && !own.map(Member::votes).orElse(false)) {
             warnings.add("its settings give it a vote, but the stored members override them, and give it none. For a"

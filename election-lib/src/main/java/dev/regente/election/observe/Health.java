@@ -25,13 +25,15 @@ public final class Health {
         return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toString()) : Optional.empty();
     }
 
-    /** Returns why this node is not ready: it knows no leader, has lost its vote, or a callback is stuck. Empty if it is ready. */
+    /** Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty if it is ready. */
     public static Optional<String> whyNotReady(Election election) {
+        Explanation state = election.explain();
+        Optional<String> noVote = state.detail(Explanation.NON_VOTING).map(why -> "this node has no vote: " + why);
         if (election.leadership().leader().isEmpty()) {
-            return Optional.of("no leader is known");
+            return Optional.of(
+                    "no leader is known" + noVote.map(why -> ", and " + why).orElse(""));
         }
-        return election.whyMute()
-                .map(why -> "this node has no vote: " + why)
-                .or(() -> election.explain().detail("callbackStuck").map(why -> "a callback is stuck: " + why));
+        return noVote.or(() -> state.detail("callbackStuck").map(why -> "a callback is stuck: " + why))
+                .or(() -> whyNotLive(state));
     }
 }

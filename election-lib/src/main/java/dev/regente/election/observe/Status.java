@@ -69,7 +69,7 @@ final class Status {
                 .term()));
         text.gauge(
                 "regente_mute",
-                "1 if this voter is non-voting, because its disk is new or an old copy.",
+                "1 if this voter is non-voting, because its disk is new, an old copy, hung or deleted.",
                 byElection(all, it -> it.whyMute().isPresent() ? 1 : 0));
         text.gauge(
                 "regente_lead_remaining_seconds",

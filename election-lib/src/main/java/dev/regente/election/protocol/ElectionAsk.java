@@ -71,6 +71,23 @@ public sealed interface ElectionAsk extends Ask {
     /** Sends the members to a peer that has just connected, so that it can compare them before anything else arrives (rule R15). */
     record TellMembers(NodeId peer) implements ElectionAsk {}
 
+    /**
+     * Names the process at the other end of a new connection, before its first message (rule R13).
+     *
+     * @param number a random number of that process
+     */
+    record Session(NodeId peer, long number) implements ElectionAsk {}
+
+    /** Reports that a peer is connected with another live process that has this node's id and a copy of its disk (rule R13). */
+    record CloneIsRunning(NodeId toldBy) implements ElectionAsk {}
+
+    /**
+     * Reports that writes do not become durable, although none has failed. The node neither votes nor leads meanwhile.
+     *
+     * @param reason in words for an operator; empty when the disk works again
+     */
+    record DiskProblem(String reason) implements ElectionAsk {}
+
     /** Says, before the first message, that this node has begun a new cluster from a backup (rule R15). */
     record NewCluster() implements ElectionAsk {}
 

@@ -396,6 +396,23 @@ public record ElectionMessage(long identity, int boot, Body content) {
     public record ReplaceRefused(int toBoot, String reason) implements Body {
         /** The receiver has forgotten a vote or a boot: its disk was taken back to an older copy, and must not vote. */
         public static final String RETURNED = "the disk returned from an older copy";
+
+        private static final String SUPERSEDED = "another process has used boot ";
+
+        /** Tells a process that another one has spoken for its disk, with boot numbers up to {@code usedBoot}. */
+        public static ReplaceRefused superseded(int toBoot, int usedBoot) {
+            return new ReplaceRefused(toBoot, SUPERSEDED + usedBoot);
+        }
+
+        /** The boot number that the receiver must exceed; 0 if this refusal has another reason, or no number can exceed it. */
+        public int usedBoot() {
+            try {
+                int used = reason.startsWith(SUPERSEDED) ? Integer.parseInt(reason.substring(SUPERSEDED.length())) : 0;
+                return used > 0 && used < Integer.MAX_VALUE - 1 ? used : 0;
+            } catch (NumberFormatException e) {
+                return 0;
+            }
+        }
     }
 
     /**

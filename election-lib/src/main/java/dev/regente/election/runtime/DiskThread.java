@@ -7,17 +7,23 @@ import dev.regente.election.loop.NanoClock;
 import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.storage.StorageException;
 import dev.regente.election.storage.Store;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Writes records on a thread of its own. Records that were queued while the disk was busy are written as one batch, with one fsync
  * for each file. Never interrupt the thread: that would close its file channels. A failure that is not one of the disk, such as an
  * {@code OutOfMemoryError}, fails the event loop: what was to be written is then unknown.
+ *
+ * <p>The system accepts writes to a deleted file, which are lost at the next start. So once a file is gone, no write is reported any more:
+ * neither as durable, nor as failed, after which a supervisor would restart the node with an empty directory.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);
@@ -41,7 +47,15 @@ final class DiskThread {
 
     private volatile Timing timing = new Timing(false, 0, 0);
 
-    DiskThread(String name, EventLoop loop) {
+    private final Supplier<Optional<Path>> findDeletedFile;
+    private volatile Optional<Path> deletedFile = Optional.empty();
+    private volatile boolean hasFailed;
+    private volatile long runningOperation;
+    private long operations;
+
+    /** @param findDeletedFile see {@link NodeLoop.Owner#findDeletedFile} */
+    DiskThread(String name, EventLoop loop, Supplier<Optional<Path>> findDeletedFile) {
+        this.findDeletedFile = findDeletedFile;
         this.loop = loop;
         this.thread = new SupervisedThread(name, this::writeNext, this::failed);
     }
@@ -64,6 +78,26 @@ final class DiskThread {
     /** Runs a task on the loop after all earlier writes. */
     void afterWrites(Runnable work) {
         queue.add(new Write(null, null, failure -> work.run()));
+    }
+
+    /** Looks for deleted files soon, also if nothing is written. */
+    void checkFiles() {
+        afterWrites(() -> {});
+    }
+
+    /** The file that was found to be deleted; empty if none was. */
+    Optional<Path> deletedFile() {
+        return deletedFile;
+    }
+
+    /** Whether any write has failed. */
+    boolean hasFailed() {
+        return hasFailed;
+    }
+
+    /** The number of the write or check for which the thread waits now; 0 if it is idle. */
+    long runningOperation() {
+        return runningOperation;
     }
 
     /** How long the last write took, or the present one has taken if that is longer; 0 if none ran in the last {@code withinNanos}. */
@@ -123,16 +157,31 @@ final class DiskThread {
                         .add(write);
             }
         }
-        byFile.forEach((file, writes) -> {
-            long start = NanoClock.nanos();
-            timing = new Timing(true, start, timing.lastNanos());
-            String failure = append(file, writes);
-            long end = NanoClock.nanos();
-            timing = new Timing(false, end, end - start);
-            reportResult(writes, failure);
-        });
+        byFile.forEach(this::writeFile);
         if (!withoutStore.isEmpty()) {
+            runningOperation = ++operations;
+            deletedFile = deletedFile.or(findDeletedFile);
             reportResult(withoutStore, null);
+        }
+        runningOperation = 0;
+    }
+
+    private void writeFile(Store file, List<Write> writes) {
+        if (deletedFile.isPresent()) {
+            return;
+        }
+        runningOperation = ++operations;
+        long start = NanoClock.nanos();
+        timing = new Timing(true, start, timing.lastNanos());
+        String failure = append(file, writes);
+        long end = NanoClock.nanos();
+        timing = new Timing(false, end, end - start);
+        deletedFile = findDeletedFile.get();
+        if (deletedFile.isEmpty()) {
+            if (failure != null) {
+                hasFailed = true;
+            }
+            reportResult(writes, failure);
         }
     }
 

@@ -52,6 +52,12 @@ public record KernelSetup<M>(
         /** A peer has connected and sent its profile. Called before the kernel gets {@code LinkUp}. */
         default void connected(NodeId peer, String profile) {}
 
+        /** A peer has refused this node, because it is connected with another live process of the same disk. */
+        default void cloneIsRunning(NodeId toldBy) {}
+
+        /** Writes do not become durable for this reason, although none has failed; empty when they do again. */
+        default void diskProblem(String reason) {}
+
         /** Answers a question of an operator; empty if it is none for this kernel. */
         default String asked(String question, AdminRequest.Asker asker) {
             return "";

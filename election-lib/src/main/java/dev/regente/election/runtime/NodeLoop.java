@@ -18,6 +18,7 @@ import dev.regente.election.tcp.MeshException;
 import dev.regente.election.tcp.OwnAddress;
 import dev.regente.election.wire.Parts;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -75,6 +76,11 @@ public final class NodeLoop {
          */
         void stopped(String reason, boolean hasFailed);
 
+        /** Returns a file of the data directory that was deleted or replaced; empty if none was. Called on the disk thread. */
+        default Optional<Path> findDeletedFile() {
+            return Optional.empty();
+        }
+
         /** Closes the kernels' stores, after the last write. */
         void closeStores();
 
@@ -121,7 +127,8 @@ public final class NodeLoop {
         } catch (IOException e) {
             throw new MeshException("cannot open a selector: " + e.getMessage());
         }
-        this.node = new RunningNode(this.config, loop, kernels, sharing, store, callbacks, this::fail);
+        this.node = new RunningNode(
+                this.config, loop, kernels, sharing, store, callbacks, owner::findDeletedFile, this::fail);
         this.end = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
@@ -232,6 +239,16 @@ public final class NodeLoop {
     /** Returns the identity of the disk with which this peer is connected; 0 if it is not connected. On the loop. */
     public long connectedDisk(NodeId peer) {
         return node.mesh.connectedDisk(peer);
+    }
+
+    /** Returns the random number of the process that is connected as this peer; 0 if none is. On the loop. */
+    public long connectedSession(NodeId peer) {
+        return node.mesh.connectedSession(peer);
+    }
+
+    /** Closes all connections, with the messages that are queued on them. New ones follow. On the loop. */
+    public void reconnect(String reason) {
+        node.mesh.closeAllLinks(reason);
     }
 
     /** Lets this node call every peer that it misses, as one whose members can change must. Call it before the start. */

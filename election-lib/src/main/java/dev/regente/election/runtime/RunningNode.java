@@ -7,12 +7,15 @@ import dev.regente.election.loop.EventLoop;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
 import dev.regente.election.tcp.MeshConfig;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What runs on the event loop of a node: the hosts of its kernels, and what they share. Tells them of connections. Used on the loop
@@ -23,6 +26,7 @@ final class RunningNode implements Mesh.Listener {
     final EventLoop loop;
     final Mesh mesh;
     final DiskThread disk;
+    final DiskWatch diskWatch;
     final StoreLink store;
 
     final SplittableRandom random = new SplittableRandom();
@@ -45,6 +49,7 @@ final class RunningNode implements Mesh.Listener {
      * @param config its channels are those of the kernels in this order, then the shared one, if any, then {@link
      *     PeerClocks#CHANNEL}
      * @param sharing the channel that elections share, or null
+     * @param deletedFile see {@link NodeLoop.Owner#findDeletedFile}
      * @param onBroken called with the reason when the node must stop
      */
     RunningNode(
@@ -54,6 +59,7 @@ final class RunningNode implements Mesh.Listener {
             NodeLoop.Sharing sharing,
             StoreLink store,
             CallbackThread callbacks,
+            Supplier<Optional<Path>> deletedFile,
             Consumer<String> onBroken) {
         this.self = config.self();
         this.config = config;
@@ -61,7 +67,8 @@ final class RunningNode implements Mesh.Listener {
         this.callbacks = callbacks;
         this.onBroken = onBroken;
         this.mesh = new Mesh(loop, config, random.split(), this);
-        this.disk = new DiskThread("regente-" + self + "-disk", loop);
+        this.disk = new DiskThread("regente-" + self + "-disk", loop, deletedFile);
+        this.diskWatch = new DiskWatch(config, disk, this::diskProblem);
         this.store = store;
         this.watch = new NodeWatch(this, config);
         this.events = new KernelEventQueue(loop, watch::checkClocks);
@@ -118,9 +125,18 @@ final class RunningNode implements Mesh.Listener {
                 .orElseThrow(() -> new IllegalArgumentException("there is no kernel " + kernel.name()));
     }
 
+    private void diskProblem(String reason) {
+        List.copyOf(hosts()).forEach(host -> host.setup().listener().diskProblem(reason));
+    }
+
     // --- the network
 
-    /** Whether this kernel runs beside an election that has found the peer, or this node, to have another history (rule R15). */
+    @Override
+    public void cloneIsRunning(NodeId toldBy) {
+        List.copyOf(hosts()).forEach(host -> host.setup().listener().cloneIsRunning(toldBy));
+    }
+
+    /** Whether this kernel runs beside an election that ignores the peer: see {@link ElectionKernel#ignores}. */
     boolean isCutOff(KernelHost<?> kernel, NodeId peer) {
         if (kernel.setup().election() != null) {
             return false;
@@ -154,6 +170,9 @@ final class RunningNode implements Mesh.Listener {
 
     @Override
     public void tick() {
+        if (isRunning()) {
+            diskWatch.tick();
+        }
         watch.tick();
         callbacks.logIfStuck();
         if (callbacks.isOverloaded()) {

@@ -68,6 +68,7 @@ final class SharedChannel implements Mesh.Receiver {
         elections.put(host.name(), host);
         node.watch.opened(host.name());
         node.disk.afterWrites(() -> start(host));
+        node.diskWatch.problem().ifPresent(host.setup().listener()::diskProblem);
     }
 
     private void start(NamedElectionHost host) {

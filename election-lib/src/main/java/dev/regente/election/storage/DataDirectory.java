@@ -12,7 +12,11 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The data directory of one node, open in one process at a time.
@@ -31,6 +35,7 @@ public final class DataDirectory implements AutoCloseable {
     private final JvmLock jvmLock;
     private final FileChannel lockFile;
     private final long copy;
+    private final List<StoreFile> stores = new CopyOnWriteArrayList<>();
     private DirectoryMeta meta;
 
     private DataDirectory(Path directory, JvmLock jvmLock, FileChannel lockFile, long copy, DirectoryMeta meta) {
@@ -170,6 +175,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         RecordStore store = RecordStore.open(file);
         store.copy = copy;
+        stores.add(store);
         return store;
     }
 
@@ -198,6 +204,7 @@ public final class DataDirectory implements AutoCloseable {
         }
         Journal journal = Journal.open(file, isSnapshot);
         journal.copy = copy;
+        stores.add(journal);
         return journal;
     }
 
@@ -208,6 +215,16 @@ public final class DataDirectory implements AutoCloseable {
      */
     public RecordTable table(String name) throws StorageException {
         return RecordTable.fromJournal(journal(name, RecordTable::isSnapshot));
+    }
+
+    /** Returns a file that the next start needs, and that was deleted or replaced since it was opened. Call it on the thread that writes. */
+    Optional<Path> findDeletedFile() {
+        return Stream.concat(
+                        stores.stream().map(store -> store.watched),
+                        Stream.of(new WatchedFile(directory.resolve(DirectoryMeta.FILE), null)))
+                .filter(WatchedFile::isGone)
+                .map(WatchedFile::path)
+                .findFirst();
     }
 
     private boolean isRegistered(String name, String kind, Path file) throws StorageException {

@@ -128,6 +128,9 @@ public final class Journal extends StoreFile {
     }
 
     private void writeSnapshot(byte[] record) throws IOException, StorageException {
+        if (watched.key() != null && watched.isGone()) {
+            throw new StorageException(file + " was deleted or replaced, and is not created again");
+        }
         Path next = file.resolveSibling(file.getFileName() + ".next");
         ByteBuffer batch = JournalBatch.encode(1, List.of(record));
         long size = (long) JournalBatch.SECTOR + batch.remaining();
@@ -135,6 +138,7 @@ public final class Journal extends StoreFile {
         FileBytes.create(next, JournalBatch.fileHeader(), batch);
         channel.close();
         AtomicFiles.replace(next, file);
+        watched = WatchedFile.of(file);
         AtomicFiles.makeDurable(file.toAbsolutePath().getParent());
         channel = DataDirectory.openStore(file);
         end = size;

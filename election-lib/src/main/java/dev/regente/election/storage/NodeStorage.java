@@ -85,6 +85,11 @@ public final class NodeStorage implements AutoCloseable {
         return inMemory.computeIfAbsent(name, any -> new MemoryStore());
     }
 
+    /** Returns a file of the data directory that was deleted or replaced; empty if none was. Call it on the thread that writes. */
+    public Optional<Path> findDeletedFile() {
+        return directory == null ? Optional.empty() : directory.findDeletedFile();
+    }
+
     /** Closes all stores and unlocks the directory. No write may be running. Can be called more than once. */
     @Override
     public void close() {

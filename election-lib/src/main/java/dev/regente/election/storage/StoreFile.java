@@ -14,12 +14,16 @@ abstract class StoreFile implements Store {
     /** Set by the directory that contains the file. */
     long copy;
 
+    /** The file that the channel writes to. */
+    WatchedFile watched;
+
     private List<Value> restored = List.of();
     private boolean failed;
 
     StoreFile(Path file, FileChannel channel) {
         this.file = file;
         this.channel = channel;
+        this.watched = WatchedFile.of(file);
     }
 
     /** Reads the records of the file, and makes sure that they are on the disk. */

@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * The address of a node. A name is resolved for each connection, so that a node can move to another address.
+ * The address of a node. A name is looked up again while the node is not connected, so that a node can move to another address.
  *
  * @param host a name or a literal address, IPv6 without brackets
  * @param port 0 to 65535; 0 lets the system choose, for a node's own address only

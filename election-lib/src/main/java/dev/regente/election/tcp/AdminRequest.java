@@ -73,7 +73,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         mesh.dialler().dial(peer);
         LoopTimer[] check = new LoopTimer[1];
         check[0] = mesh.loop.timer(() -> {
-            if (peer.attempt == null && !peer.resolving) {
+            if (peer.attempt == null && !peer.isResolving()) {
                 answer.completeExceptionally(new IOException(peer.problem));
             } else {
                 check[0].start(CHECK_NANOS);

@@ -3,7 +3,9 @@ package dev.regente.election.tcp;
 import dev.regente.election.loop.SupervisedThread;
 import dev.regente.election.loop.Waits;
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -18,9 +20,17 @@ final class BackgroundThread {
     private final ThreadPoolExecutor executor;
 
     BackgroundThread(String name) {
-        executor = new ThreadPoolExecutor(
-                1, 1, 2, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_QUEUED), work -> Waits.daemon(name, work));
+        this(name, 1, new ArrayBlockingQueue<>(MAX_QUEUED));
+    }
+
+    private BackgroundThread(String name, int mostThreads, BlockingQueue<Runnable> queue) {
+        executor = new ThreadPoolExecutor(1, mostThreads, 2, TimeUnit.SECONDS, queue, work -> Waits.daemon(name, work));
         executor.allowCoreThreadTimeOut(true);
+    }
+
+    /** Creates one whose tasks do not wait for each other. The caller limits how many run at once. */
+    static BackgroundThread forEachTask(String name) {
+        return new BackgroundThread(name, Integer.MAX_VALUE, new SynchronousQueue<>());
     }
 
     /**

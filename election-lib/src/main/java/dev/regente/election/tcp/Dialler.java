@@ -10,21 +10,30 @@ import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnresolvedAddressException;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /** Connects to peers, and retries those with lower ids until it succeeds. Used on the event loop only. */
 final class Dialler {
+    /** Returns the addresses of a host name. May block. */
+    interface Resolver {
+        InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
     private final Mesh mesh;
     private final RandomGenerator random;
-    private final BackgroundThread resolver;
+    private final Resolver resolver;
+    private final BackgroundThread lookups;
 
     /** While true, no peer is dialled, not even if its name has just been resolved. */
     private boolean paused;
 
-    Dialler(Mesh mesh, RandomGenerator random) {
+    Dialler(Mesh mesh, RandomGenerator random, Resolver resolver) {
         this.mesh = mesh;
         this.random = random;
-        this.resolver = new BackgroundThread("regente-" + mesh.config.self() + "-resolver");
+        this.resolver = resolver;
+        this.lookups = BackgroundThread.forEachTask("regente-" + mesh.config.self() + "-resolver");
     }
 
     /** Dials all peers that are not connected. */
@@ -49,58 +58,77 @@ final class Dialler {
 
     void close() {
         pause();
-        resolver.close();
+        lookups.close();
     }
 
+    /** Connects to the next of the peer's known targets, and looks its names up meanwhile. */
     void dial(Peer peer) {
-        if (mustNotDial(peer) || peer.resolving) {
+        if (!isMissing(peer) || peer.attempt != null) {
             return;
         }
-        if (peer.address.isLiteral()) {
-            try {
-                connect(peer, peer.address.resolve());
-            } catch (UnknownHostException e) {
-                retryLater(peer, "its address is unknown");
-            }
-            return;
-        }
-        peer.resolving = true;
-        if (!resolver.execute(() -> resolve(peer), e -> resolved(peer, new InetAddress[0]))) {
-            peer.resolving = false;
-            retryLater(peer, "too many names are being resolved");
+        lookUp(peer);
+        InetSocketAddress target = peer.nextTarget();
+        if (target == null) {
+            retryLater(peer, peer.addresses.get(0).problem());
+        } else {
+            connect(peer, target);
         }
     }
 
-    /** Resolves the peer's host name, on a background thread because this may block. */
-    private void resolve(Peer peer) {
-        InetAddress[] found;
+    /** Looks up the names of peers that do not answer an attempt: their machines may be gone. Called about once a second. */
+    void tick() {
+        mesh.peers().stream()
+                .filter(peer -> isMissing(peer) && peer.attempt != null)
+                .forEach(this::lookUp);
+    }
+
+    private boolean isMissing(Peer peer) {
+        return !paused && !peer.isForgotten && !peer.addresses.isEmpty() && peer.link == null;
+    }
+
+    /** Starts the look-ups that are due, each on a thread of its own: one that hangs delays no other. */
+    private void lookUp(Peer peer) {
+        for (PeerAddress address : peer.addresses) {
+            PeerAddress.Lookup lookup = address.startLookup(mesh.loop.now());
+            if (lookup != null) {
+                Consumer<List<InetAddress>> finish =
+                        result -> mesh.loop.execute(() -> resolved(peer, address, lookup, result));
+                if (!lookups.execute(() -> finish.accept(resolve(lookup.host())), e -> finish.accept(List.of()))) {
+                    finish.accept(List.of());
+                }
+            }
+        }
+    }
+
+    private List<InetAddress> resolve(String host) {
         try {
-            found = peer.address.resolve();
+            return List.of(resolver.resolve(host));
         } catch (UnknownHostException e) {
-            found = new InetAddress[0];
+            return List.of();
         }
-        resolved(peer, found);
     }
 
-    private void resolved(Peer peer, InetAddress[] addresses) {
-        mesh.loop.execute(() -> {
-            peer.resolving = false;
-            if (addresses.length == 0) {
-                retryLater(peer, "the name " + peer.address.host() + " is unknown");
-            } else if (!mustNotDial(peer)) {
-                connect(peer, addresses);
+    private void resolved(Peer peer, PeerAddress address, PeerAddress.Lookup lookup, List<InetAddress> result) {
+        boolean hasNewTarget = address.finish(lookup, result);
+        if (!isMissing(peer)) {
+            return;
+        }
+        if (hasNewTarget) {
+            if (peer.attempt != null
+                    && peer.attempt.state() == Link.State.CONNECTING
+                    && !peer.targets().contains(peer.target)) {
+                mesh.closeLink(peer.attempt, "the name " + address.address.host() + " has another address now");
             }
-        });
+            dial(peer);
+        } else if (peer.targets().isEmpty()) {
+            retryLater(peer, address.problem());
+        }
     }
 
-    private boolean mustNotDial(Peer peer) {
-        return paused || peer.isForgotten || peer.address == null || peer.link != null || peer.attempt != null;
-    }
-
-    private void connect(Peer peer, InetAddress[] found) {
-        InetAddress target = found[peer.attempts++ % found.length];
+    private void connect(Peer peer, InetSocketAddress destination) {
+        InetAddress target = destination.getAddress();
         if (!mesh.config.permits(target)) {
-            String reason = peer.address + " is outside this machine, and the traffic is not encrypted";
+            String reason = peer.addressOf(destination) + " is outside this machine, and the traffic is not encrypted";
             mesh.warnings.warn(peer.id, "not connecting to " + peer.id + ": " + reason);
             retryLater(peer, reason);
             return;
@@ -110,7 +138,7 @@ final class Dialler {
             channel = SocketChannel.open();
             channel.configureBlocking(false);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
-            boolean connected = channel.connect(new InetSocketAddress(target, peer.address.port()));
+            boolean connected = channel.connect(destination);
             Link link = new Link(mesh, channel, peer.id);
             mesh.add(link);
             peer.attempt = link;

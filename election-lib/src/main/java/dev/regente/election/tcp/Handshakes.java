@@ -23,7 +23,9 @@ final class Handshakes {
     }
 
     void handleHello(Link link, Hello hello) {
-        if (!link.dialled() && peers.isCalledByThisNode(hello)) {
+        Peer known = peers.find(hello.from());
+        boolean isRival = known != null && known.isRival(hello);
+        if (!link.dialled() && !isRival && peers.isCalledByThisNode(hello)) {
             // both have just found each other: one connection is enough
             mesh.closeLink(link, "this node is connecting to it already");
             return;
@@ -36,8 +38,12 @@ final class Handshakes {
             refusal = "it has proven to be one of " + link.authentication().provenNodes() + " and calls itself "
                     + hello.from();
         }
-        if (refusal == null && !link.dialled()) {
-            refusal = refusalOfCaller(hello, mayBeUnknown);
+        if (refusal == null && isRival) {
+            turnAway(link, known, hello);
+            return;
+        }
+        if (refusal == null) {
+            refusal = refusalOfDisk(hello, mayBeUnknown);
         }
         if (refusal != null) {
             refuse(link, hello.from(), refusal);
@@ -52,9 +58,6 @@ final class Handshakes {
             if (old.hello().identity() != hello.identity()) {
                 closeUnknownDisk(peer, old);
             } else {
-                if (old.hello().session() != hello.session()) {
-                    peer.rememberEnded(old.hello().session());
-                }
                 mesh.closeLink(old, "replaced by a new connection");
             }
             if (mesh.isClosing()) {
@@ -74,6 +77,23 @@ final class Handshakes {
         mesh.listener.linkUp(peer.id, hello.profile());
     }
 
+    /**
+     * Keeps the connected process, and probes it. If it is dead, its connection ends, and the next attempt of the other one succeeds. So neither
+     * a clone nor a delayed greeting displaces a live process.
+     */
+    private void turnAway(Link link, Peer peer, Hello rival) {
+        peer.link.probe(mesh.config.times().answerNanos());
+        if (peer.hasOutlived(rival)) {
+            refuse(link, peer.id, cloneIsConnected(peer.id));
+        } else {
+            mesh.closeLink(link, "another process of it may still be connected");
+        }
+    }
+
+    private static String cloneIsConnected(NodeId id) {
+        return "another process is connected with the id and a copy of the data of " + id + ": stop one of them";
+    }
+
     /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
     private void closeUnknownDisk(Peer peer, Link unknown) {
         String reason = anotherIsConnected(peer.id);
@@ -84,14 +104,11 @@ final class Handshakes {
         mesh.listener.linkDown(peer.id);
     }
 
-    /** Returns why a caller is refused, or null. A second process with the id of a peer may have another data directory, or a copy of it. */
-    private String refusalOfCaller(Hello hello, boolean mayBeUnknown) {
+    /** Returns why a process is refused, or null. A second process with the id of a peer may have another data directory. */
+    private String refusalOfDisk(Hello hello, boolean mayBeUnknown) {
         Peer peer = peers.caller(hello.from(), mayBeUnknown);
         if (peer == null) {
             return "there are too many nodes";
-        }
-        if (peer.endedSessions.contains(hello.session())) {
-            return "another process uses the id and a copy of the data of " + hello.from() + ": stop one of them";
         }
         if (peer.link != null
                 && peer.link.hello().identity() != hello.identity()
@@ -139,7 +156,12 @@ final class Handshakes {
             peer.loggedRefusal = reason;
             LOG.warn("{}: {} refused the connection: {}", mesh.config.self(), peer.id, Warnings.printable(reason));
         }
+        // anybody can send a refusal before the authentication
+        boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
         mesh.closeLink(link, "it refused: " + Warnings.printable(reason));
+        if (peer != null && isAuthenticated && reason.equals(cloneIsConnected(mesh.config.self()))) {
+            mesh.listener.cloneIsRunning(peer.id);
+        }
     }
 
     /** Answers a question to a node of this cluster, and closes the connection. */

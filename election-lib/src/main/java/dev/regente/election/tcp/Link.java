@@ -71,6 +71,7 @@ final class Link implements EventLoop.Selected {
     private boolean unanswered;
     private boolean probing;
     private int quietTicks;
+    private long answeredProbes;
 
     /**
      * Creates a connection that was dialled or accepted.
@@ -362,6 +363,7 @@ final class Link implements EventLoop.Selected {
                 reader.expectEnd();
                 paced.probeAnswered();
                 flushAfterEvent();
+                answeredProbes++;
             }
             default -> throw new MalformedMessage("a control frame of an unknown kind");
         }
@@ -407,6 +409,10 @@ final class Link implements EventLoop.Selected {
         if (quietTicks >= maxSilentTicks || (quietTicks > 0 && waiting)) {
             probe(answerWithinNanos);
         }
+    }
+
+    long answeredProbes() {
+        return answeredProbes;
     }
 
     /** Sends a probe, and closes the connection if no answer arrives in time. */

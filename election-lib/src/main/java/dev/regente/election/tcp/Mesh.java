@@ -8,6 +8,7 @@ import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.Credentials;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
+import java.net.InetAddress;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
@@ -60,6 +61,9 @@ public final class Mesh {
         /** The connection with a peer was lost. */
         void linkDown(NodeId peer);
 
+        /** A peer has refused this node, because it is connected with another live process of the same disk. */
+        default void cloneIsRunning(NodeId toldBy) {}
+
         /** Answers a question of somebody who has proven to belong to the cluster; empty if nobody here can. */
         default String asked(String question, AdminRequest.Asker asker) {
             return "";
@@ -104,13 +108,17 @@ public final class Mesh {
 
     /** Creates a mesh that neither listens nor dials yet. */
     public Mesh(EventLoop loop, MeshConfig config, RandomGenerator random, Listener listener) {
+        this(loop, config, random, listener, InetAddress::getAllByName);
+    }
+
+    Mesh(EventLoop loop, MeshConfig config, RandomGenerator random, Listener listener, Dialler.Resolver resolver) {
         this.loop = loop;
         this.config = config;
         this.listener = listener;
         this.greeting = new Greeting(config);
         this.warnings = new Warnings(config.logName());
         this.keyring = new Keyring(this);
-        this.dialler = new Dialler(this, random);
+        this.dialler = new Dialler(this, random, resolver);
         this.acceptor = new Acceptor(this);
         this.ticker = loop.timer(this::tick);
         this.peers = new PeerList(this);
@@ -184,6 +192,7 @@ public final class Mesh {
         }
         peers.tidy();
         peers.callMissing();
+        dialler.tick();
         keyring.tick();
         ticker.start(config.times().tickNanos());
     }
@@ -229,6 +238,12 @@ public final class Mesh {
     public long connectedDisk(NodeId id) {
         Peer peer = peers.find(id);
         return peer == null || peer.link == null ? 0 : peer.link.hello().identity();
+    }
+
+    /** Returns the random number of the process that is connected as this peer; 0 if none is. */
+    public long connectedSession(NodeId id) {
+        Peer peer = peers.find(id);
+        return peer == null || peer.link == null ? 0 : peer.link.hello().session();
     }
 
     /** Returns the connected peers that do not have this channel. */
@@ -309,12 +324,17 @@ public final class Mesh {
         if (isolated) {
             acceptor.pause();
             dialler.pause();
-            for (Link link : List.copyOf(links)) {
-                closeLink(link, "isolated on request");
-            }
+            closeAllLinks("isolated on request");
         } else {
             acceptor.start();
             dialler.start();
+        }
+    }
+
+    /** Closes all connections at once, and drops what is queued on them. The dialler makes new ones. */
+    public void closeAllLinks(String reason) {
+        for (Link link : List.copyOf(links)) {
+            closeLink(link, reason);
         }
     }
 

@@ -2,24 +2,34 @@ package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.LoopTimer;
-import java.util.ArrayDeque;
+import dev.regente.election.wire.Hello;
+import java.net.InetSocketAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /** The state of one peer, and of the connection with it. Used on the event loop only. */
 final class Peer {
-    private static final int REMEMBERED_SESSIONS = 8;
+    private static final int MOST_RIVALS = 8;
     private static final long FIRST_BACK_OFF_NANOS = 20_000_000;
     private static final long MAX_BACK_OFF_NANOS = 250_000_000;
 
     final NodeId id;
-    /** Null for a peer that has connected before it was listed. It is not dialled. */
-    final @Nullable Address address;
+    /**
+     * The listed address, then the one of the settings if that differs. Empty for a peer that has connected before it was listed, which is not
+     * dialled.
+     */
+    final List<PeerAddress> addresses;
 
     /** Whether this is no peer any more. */
     boolean isForgotten;
 
-    final ArrayDeque<Long> endedSessions = new ArrayDeque<>();
+    /** By session, other processes that have greeted as this peer, and how many probes {@link #link} had answered by then. */
+    private final Map<Long, Long> rivals = new HashMap<>();
 
     /** Starts the next attempt to connect; null if the peer is the one that dials. */
     LoopTimer redial;
@@ -30,13 +40,14 @@ final class Peer {
     /** The connection that this node is establishing, or null. */
     Link attempt;
 
-    boolean resolving;
+    /** Where this node has dialled last; null if it never has. */
+    InetSocketAddress target;
 
     /** For how many ticks there has been no connection, up to a limit. */
     long missingTicks;
 
-    /** Counts attempts, so that the addresses of a name are tried in turn. */
-    int attempts;
+    /** Whether the peer has answered at {@link #target}, which is then tried first. */
+    private boolean hasTargetWorked;
 
     /** Why there is no connection, in a few words. */
     String problem = "not connected yet";
@@ -47,16 +58,62 @@ final class Peer {
     /** The last refusal that was logged. It is logged again only after a successful connection. */
     String loggedRefusal;
 
+    /** The targets that were tried in this round. */
+    private final Set<InetSocketAddress> tried = new HashSet<>();
+
     private long backOffNanos = FIRST_BACK_OFF_NANOS;
 
-    Peer(NodeId id, @Nullable Address address) {
+    Peer(NodeId id, List<Address> addresses) {
         this.id = id;
-        this.address = address;
+        this.addresses = addresses.stream().map(PeerAddress::new).toList();
     }
 
     /** Whether this is the peer's address; null if it has none. */
     boolean isAt(@Nullable Address listed) {
-        return listed != null && listed.equals(address);
+        return !addresses.isEmpty() && addresses.get(0).address.equals(listed);
+    }
+
+    boolean isResolving() {
+        return addresses.stream().anyMatch(PeerAddress::isResolving);
+    }
+
+    List<InetSocketAddress> targets() {
+        return addresses.stream()
+                .flatMap(address -> address.targets().stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Returns the address to which one of the {@link #targets} belongs. */
+    Address addressOf(InetSocketAddress known) {
+        return addresses.stream()
+                .filter(each -> each.targets().contains(known))
+                .findFirst()
+                .orElseThrow()
+                .address;
+    }
+
+    /** Chooses where to dial: again where the peer has answered, otherwise all targets in turn. Returns null if none is known. */
+    @Nullable
+    InetSocketAddress nextTarget() {
+        List<InetSocketAddress> targets = targets();
+        if (targets.isEmpty()) {
+            return null;
+        }
+        if (!hasTargetWorked || !targets.contains(target)) {
+            // not by position: a name server may change the order with each answer
+            if (tried.containsAll(targets)) {
+                tried.clear();
+            }
+            tried.retainAll(targets);
+            target = targets.stream()
+                    .filter(each -> !tried.contains(each))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        tried.add(target);
+        hasTargetWorked = false;
+        return target;
     }
 
     /** Returns the back-off before the next attempt: doubles up to a limit, minus a random part of up to a quarter. */
@@ -68,17 +125,32 @@ final class Peer {
 
     void connected(Link established) {
         link = established;
+        if (attempt == established) {
+            hasTargetWorked = true;
+            tried.clear();
+            addresses.forEach(address -> address.worked(target));
+        }
+        rivals.clear();
         attempt = attempt == established ? null : attempt;
         backOffNanos = FIRST_BACK_OFF_NANOS;
         loggedRefusal = null;
         keepsProblem = false;
     }
 
-    /** Remembers a process of this peer that was replaced by another one, so that it cannot connect again. */
-    void rememberEnded(long session) {
-        endedSessions.addLast(session);
-        if (endedSessions.size() > REMEMBERED_SESSIONS) {
-            endedSessions.removeFirst();
+    /** Whether this greeting is of another process than the connected one, with the same disk or a copy of it. */
+    boolean isRival(Hello hello) {
+        return link != null
+                && link.hello().identity() == hello.identity()
+                && link.hello().session() != hello.session();
+    }
+
+    /** Notes a rival. Returns whether the connected process has run since that first greeted, so that the rival is no restart of it. */
+    boolean hasOutlived(Hello rival) {
+        if (rivals.size() >= MOST_RIVALS && !rivals.containsKey(rival.session())) {
+            rivals.clear();
         }
+        long before = rivals.computeIfAbsent(rival.session(), any -> link.answeredProbes());
+        // the first answer may have been on its way already
+        return link.answeredProbes() > before + 1;
     }
 }

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The peers of a node: configured ones, or a list that changes while the node runs. Used on the event loop only. */
@@ -29,7 +30,15 @@ final class PeerList {
     }
 
     private Peer add(NodeId id, @Nullable Address address) {
-        Peer peer = new Peer(id, address);
+        // The stored members may be older than the settings, as when all machines have got new addresses. The settings
+        // only say where
+        // else to look: the greeting and the rules for disks decide whether the member is there
+        List<Address> addresses = address == null
+                ? List.of()
+                : Stream.of(address, mesh.config.peers().getOrDefault(id, address))
+                        .distinct()
+                        .toList();
+        Peer peer = new Peer(id, addresses);
         if (mesh.config.self().compareTo(id) > 0) {
             peer.redial = mesh.loop.timer(() -> mesh.dialler().dial(peer));
         } else {

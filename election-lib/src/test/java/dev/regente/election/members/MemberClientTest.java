@@ -81,6 +81,24 @@ class MemberClientTest {
     }
 
     @Test
+    void leaderIsAskedAtItsGivenAddressIfTheStoredOneIsOld() throws Exception {
+        Map<String, String> moved = Map.of(
+                "a:1 members", "members\n1 voter a:1 answers\n3 voter c:3 leads, connected",
+                "new:3 members", OF_LEADER,
+                "new:3 remove 2", "done");
+        MemberClient.Transport transport = (node, address, question) -> {
+            if (address.equals("c:3")) {
+                throw new MeshException("connection refused");
+            }
+            return moved.get(address + " " + question);
+        };
+        MemberClient withNewAddresses =
+                new MemberClient(new TreeMap<>(Map.of(NodeId.of(1), "a:1", NodeId.of(3), "new:3")), transport);
+        assertThat(MemberCodec.encode(withNewAddresses.list())).isEqualTo(OF_LEADER);
+        assertThat(withNewAddresses.change(REMOVE, step -> {})).isEqualTo(new MemberAnswer.Done());
+    }
+
+    @Test
     void silenceOfAllIsNamed() throws Exception {
         assertThat(client.change(REMOVE, step -> {}))
                 .isEqualTo(new MemberAnswer.Refused("no node answers; n1 at a:1: connection refused"));

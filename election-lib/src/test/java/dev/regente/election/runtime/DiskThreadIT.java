@@ -7,6 +7,7 @@ import dev.regente.election.kernel.Value;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.storage.Store;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class DiskThreadIT {
     @Test
     void writeIsTimedWhileItRunsAndUntilItIsOld() throws Exception {
         EventLoop loop = new EventLoop("loop", failure -> {});
-        DiskThread disk = new DiskThread("disk", loop);
+        DiskThread disk = new DiskThread("disk", loop, Optional::empty);
         loop.start();
         disk.start();
         try {

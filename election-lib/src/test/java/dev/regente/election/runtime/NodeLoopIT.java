@@ -392,22 +392,20 @@ class NodeLoopIT {
     }
 
     @Test
-    void processWithCopiedDirectoryDisplacesFirstOne() throws Exception {
+    void processWithCopiedDirectoryIsRefusedUntilFirstOneEnds() throws Exception {
         ToyNode copy = node(2);
         copy.session = 99;
         copy.addresses = new TreeMap<>(addresses);
         copy.addresses.put(NodeId.of(2), new Address("127.0.0.1", 0));
         try (ToyNode n1 = node(1).start();
-                ToyNode first = node(2).start();
                 copy) {
-            n1.awaitEvent("up n2");
-            first.awaitEvent("up n1");
-            copy.start();
+            try (ToyNode first = node(2).start()) {
+                n1.awaitEvent("up n2");
+                first.awaitEvent("up n1");
+                assertRefused(copy.start(), n1, "a copy of the data of n2");
+                assertThat(n1.seen).doesNotContain("down n2");
+            }
             copy.awaitEvent("up n1");
-            first.awaitEvent("down n1");
-            await(
-                    () -> first.node.links().getOrDefault(NodeId.of(1), "").contains("a copy of the data of n2"),
-                    () -> "n2 says " + first.node.links());
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.kernel.NodeId;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,7 +52,7 @@ class AddressTest {
     @Test
     void backOffDoublesUpToLimitAndResetsOnConnection() {
         java.util.SplittableRandom random = new java.util.SplittableRandom(1);
-        Peer peer = new Peer(NodeId.of(1), new Address("localhost", 1));
+        Peer peer = new Peer(NodeId.of(1), List.of(new Address("localhost", 1)));
         long milli = 1_000_000;
         for (long full : new long[] {20, 40, 80, 160, 250, 250}) {
             assertThat(peer.nextBackOff(random) / milli).isBetween(full - full / 4, full);

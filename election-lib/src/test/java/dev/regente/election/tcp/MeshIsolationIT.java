@@ -79,12 +79,12 @@ class MeshIsolationIT {
             mesh.isolate(false);
             // as its timer does; the resolver now works in the background
             peer.redial.fire();
-            boolean resolving = peer.resolving;
+            boolean resolving = peer.isResolving();
             mesh.isolate(true);
             return resolving;
         });
         assertThat(caught).isTrue();
-        while (onLoop(() -> peer.resolving)) {
+        while (onLoop(peer::isResolving)) {
             Thread.onSpinWait();
         }
         assertThat(onLoop(() -> mesh.links().size())).isZero();

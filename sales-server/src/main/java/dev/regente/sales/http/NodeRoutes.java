@@ -150,7 +150,10 @@ final class NodeRoutes {
             detail = status.trouble().orElse("");
         }
         if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
-            detail = "no coordinator is known";
+            detail = "no coordinator is known"
+                    + health.whyMute()
+                            .map(why -> ", and this node has no vote: " + why)
+                            .orElse("");
         }
         if (detail.isEmpty() && !status.serving() && !isObserver(status)) {
             detail = health.whyMute()

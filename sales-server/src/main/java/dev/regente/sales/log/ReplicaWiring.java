@@ -25,6 +25,7 @@ public final class ReplicaWiring {
                 .keepsAll(ReplicaLog.STORE, ReplicaKernel::startsAfresh)
                 .fromElection(ReplicaWiring::fromElection)
                 .toElection(ReplicaWiring::toElection)
+                .whenReturnedFromCopy(ReplicaAsk.Returned::new)
                 .followsMembers(new MemberChanges() {
                     @Override
                     public List<Ask> changed(Roster members, boolean isFirstDisk) {

@@ -117,10 +117,19 @@ final class Learner {
             return false;
         }
         state.explain("returned-from-copy", "had", lastIndex, "own", log.lastPosition());
+        returned(lastIndex);
+        return true;
+    }
+
+    /**
+     * Stops voting, and asks all others again where their logs end.
+     *
+     * @param number differs between the times when this disk begins to learn
+     */
+    void returned(long number) {
         status = ReplicaStart.LEARNS;
         state.setVoting(false, ReplicaNotice.Eligible.RETURNED);
-        learn(lastIndex);
-        return true;
+        learn(number);
     }
 
     /** Whether this node may promise terms and lead. */

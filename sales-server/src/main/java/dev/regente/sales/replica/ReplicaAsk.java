@@ -73,6 +73,14 @@ public sealed interface ReplicaAsk extends Ask {
     record Remind(NodeId peer, long lastIndex) implements ReplicaAsk {}
 
     /**
+     * The election has found that another process may have promised terms and acknowledged entries in this node's name. The replica stops
+     * voting, and catches up as on a disk that returned from an older copy.
+     *
+     * @param number differs each time, and from that of the other process
+     */
+    record Returned(long number) implements ReplicaAsk {}
+
+    /**
      * The cluster has these members from now on. Only the coordinator that changes them may lead meanwhile.
      *
      * @param isFirstDisk whether this node has got its vote for this disk, and had none before

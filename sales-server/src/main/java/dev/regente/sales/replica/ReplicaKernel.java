@@ -179,12 +179,23 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             admitted();
         } else if (ask instanceof ReplicaAsk.Remind remind) {
             remind(remind.peer(), Math.min(remind.lastIndex(), state.commit()));
+        } else if (ask instanceof ReplicaAsk.Returned returned) {
+            returned(returned.number());
         } else if (ask instanceof ReplicaAsk.Members change) {
             membersChanged(change);
         } else if (ask instanceof ReplicaAsk.CancelHandOff) {
             coordinator.cancelHandOff();
         } else {
             state.explain("ignored-ask", "ask", ask);
+        }
+    }
+
+    private void returned(long number) {
+        if (!state.isBroken() && !state.isContradicted()) {
+            postponedToken = 0;
+            coordinator.end("returned-from-copy");
+            voter.dropPendingAnswers();
+            learner.returned(number);
         }
     }
 

@@ -45,6 +45,11 @@ final class ReplicaVoter {
     /** Promises a term durably, and stops following a coordinator. */
     void raisePromise(long term) {
         log.promise(term, state.host);
+        dropPendingAnswers();
+    }
+
+    /** Sends no promise or acknowledgement that still waits for the disk, and stops following a coordinator. */
+    void dropPendingAnswers() {
         candidate = null;
         forgetCoordinator();
     }

@@ -227,7 +227,7 @@ public final class SalesNode implements AutoCloseable {
         http.markRehearsed();
     }
 
-    private NodeHealth health() {
+    NodeHealth health() {
         return new NodeHealth() {
             @Override
             public Optional<String> failure() {

@@ -210,6 +210,34 @@ class LearnerTest {
         assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
     }
 
+    /** The clone may have acknowledged entries that this log lacks. */
+    @Test
+    void cloneEndsVoteAndThePromiseThatWaitsForTheDisk() {
+        TestReplica node = TestReplica.with(3, 1, 1);
+        node.receive(N2, new Promise(4));
+        assertThat(node.ask(new ReplicaAsk.Returned(17)))
+                .contains("notice Eligible[eligible=false, reason=returned-from-copy]");
+        node.makeDurable();
+        assertThat(node.output()).noneMatch(each -> each.contains("Promised"));
+        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
+
+        long first = node.nonce();
+        answer(node, N2, new Position(1, 2));
+        node.ask(new ReplicaAsk.Returned(18));
+        assertThat(node.nonce()).isNotEqualTo(first);
+        answer(node, N3, new Position(1, 2));
+        assertThat(node.kernel().votes()).as("n2 has not answered again").isFalse();
+        answer(node, N2, new Position(1, 2));
+        assertThat(node.kernel().votes()).isTrue();
+    }
+
+    @Test
+    void coordinatorStopsServingAfterItsClone() {
+        TestReplica node = TestReplica.serving();
+        node.ask(new ReplicaAsk.Returned(17));
+        assertThat(node.kernel().serves()).isFalse();
+    }
+
     @Test
     void eachReturnNeedsNewAnswers() {
         TestReplica node = returned(new Position(1, 2), new Position(1, 2), 1, 1);

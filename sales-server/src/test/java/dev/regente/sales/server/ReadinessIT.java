@@ -2,14 +2,22 @@ package dev.regente.sales.server;
 
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
 import dev.regente.election.ElectionRequest;
 import dev.regente.election.Safety;
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.domain.Command;
+import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.log.LogException;
 import dev.regente.sales.log.ReplicatedLog;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +64,79 @@ class ReadinessIT {
             cluster.awaitReady(1);
             cluster.stop(2);
             cluster.record("after");
+        }
+    }
+
+    @Test
+    void nodeCatchesUpWithTheSalesThatItsCloneAcknowledged(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.start(directory, ReplicatedLog.Settings.DEFAULTS, id -> List.of());
+                TestCluster clones = new TestCluster(
+                        Files.createDirectory(directory.resolve("clones")),
+                        3,
+                        ReplicatedLog.Settings.DEFAULTS,
+                        id -> List.of("--bind=127.0.0.1:0"))) {
+            for (int id : List.of(1, 2, 3)) {
+                cluster.awaitReady(id);
+            }
+            cluster.stop(3);
+            Files.createDirectory(clones.data(3));
+            try (Stream<Path> files = Files.list(cluster.data(3))) {
+                for (Path file : files.toList()) {
+                    Files.copy(file, clones.data(3).resolve(file.getFileName()));
+                }
+            }
+            cluster.start(3);
+            cluster.awaitReady(3);
+            SalesNode original = cluster.nodes.remove(3);
+            try {
+                original.election().control().isolate(true);
+                clones.start(3, cluster.peers);
+                clones.awaitReady(3);
+                cluster.nodes.put(3, clones.nodes.remove(3));
+                cluster.stop(1);
+                cluster.record("of-the-clone");
+                cluster.stop(3);
+            } finally {
+                Optional.ofNullable(cluster.nodes.put(3, original)).ifPresent(SalesNode::close);
+            }
+
+            original.election().control().isolate(false);
+            await("its election and its log wait for node 1", () -> {
+                String state = original.election().explain().toString();
+                return state.contains("waits for the records of [n1]")
+                        && original.health().whyLogIsUnfit().isPresent();
+            });
+            assertThat(ready(cluster, 3).status()).isEqualTo(503);
+            cluster.start(1);
+            for (int id : List.of(1, 2, 3)) {
+                cluster.awaitReady(id);
+            }
+            cluster.stop(2);
+            assertThat(cluster.record("of-the-clone"))
+                    .as("it was there already")
+                    .isTrue();
+        }
+    }
+
+    @Test
+    void serverWithoutItsDirectoryAcknowledgesNothingAndStaysLive(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, 1, ReplicatedLog.Settings.DEFAULTS, id -> List.of())) {
+            cluster.start(1);
+            cluster.awaitReady(1);
+            cluster.record("before");
+            Files.move(cluster.data(1), directory.resolve("lost"));
+
+            Value.Bytes command =
+                    CommandCodec.encode(new Command.CloseAccount(new Cpf(TestCluster.LUCAS), Optional.empty(), 1));
+            assertThatThrownBy(cluster.node(1).log().submit(command).toCompletableFuture()::join)
+                    .hasCauseInstanceOf(LogException.class);
+            await(
+                    "it says why it is not ready",
+                    () -> ready(cluster, 1).body().path("detail").asText().contains("was deleted"));
+            assertThat(TestCluster.ask(cluster.uri(1, "/health/live"), "GET", null, "")
+                            .status())
+                    .isEqualTo(200);
+            assertThat(cluster.data(1)).doesNotExist();
         }
     }
 

@@ -116,6 +116,9 @@ public final class KnownRecords implements RecordReader {
         add(ElectionAsk.Expired.class, r -> values(r.token()));
         add(ElectionAsk.Replace.class, r -> values(r.force()));
         add(ElectionAsk.TellMembers.class, r -> values(r.peer()));
+        add(ElectionAsk.Session.class, r -> values(r.peer(), r.number()));
+        add(ElectionAsk.CloneIsRunning.class, r -> values(r.toldBy()));
+        add(ElectionAsk.DiskProblem.class, r -> values(r.reason()));
         add(ElectionAsk.NewCluster.class, r -> values());
         add(ElectionAsk.Close.class, r -> values());
         add(Roster.Member.class, r -> values(r.id(), r.role(), r.priority()));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.confirmation.ElectionKernel;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.Rule;
 import dev.regente.sim.core.Choices;
@@ -126,6 +127,68 @@ class ReturnedDiskTest {
         run.crash(TWO, false);
         run.run(20 * S);
         assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(THREE);
+        assertThat(run.violations()).isEmpty();
+    }
+
+    /** Restarts a node as a real host does, which tells the others the session of the new process. */
+    private static void restartWithSession(Simulation run, NodeId id, long session) {
+        run.nodes().stream()
+                .filter(other -> !other.equals(id))
+                .forEach(other -> run.ask(other, ElectionProgram.PART, new ElectionAsk.Session(id, session)));
+        run.restart(id);
+    }
+
+    /** The disk goes back by exactly one start, in which it has given no vote that a peer could miss. */
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "leased"})
+    void sessionRevealsCopyWithTheSameBootNumber(String safety) {
+        Simulation run = cluster(3, safety);
+        run.at(3 * S, s -> s.crash(ONE, false));
+        run.at(4 * S, s -> restartWithSession(s, ONE, 1));
+        run.at(6 * S, s -> s.crash(ONE, false));
+        run.at(7 * S, s -> {
+            s.returnDisk(ONE, 5 * S, true);
+            restartWithSession(s, ONE, 2);
+        });
+        run.run(12 * S);
+        assertThat(notices).contains(new ElectionNotice.ReplaceEnded(true, "knows again what it has promised"));
+        run.crash(THREE, false);
+        run.run(20 * S);
+        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isEqualTo(TWO);
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "leased"})
+    void leaderThatHearsOfItsCloneStepsDownUntilAllHaveAnswered(String safety) {
+        Simulation run = cluster(3, safety);
+        run.at(2 * S, s -> s.crash(ONE, false));
+        run.at(3 * S, s -> s.ask(THREE, ElectionProgram.PART, new ElectionAsk.CloneIsRunning(TWO)));
+        run.run(8 * S);
+        assertThat(kernel(run, THREE).token()).isZero();
+        assertThat(kernel(run, THREE).whyMute()).contains("waits for the records of [n1]");
+        run.restart(ONE);
+        run.run(12 * S);
+        run.crash(TWO, false);
+        run.run(20 * S);
+        assertThat(ElectionChecks.agreedLeader(run)).as("its vote counts").isNotNull();
+        assertThat(run.violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tokens", "leased"})
+    void nodeNeitherLeadsNorVotesWhileItsDiskHasAProblem(String safety) {
+        Simulation run = cluster(3, safety);
+        run.at(2 * S, s -> s.ask(THREE, ElectionProgram.PART, new ElectionAsk.DiskProblem("a write hangs")));
+        run.run(6 * S);
+        assertThat(ElectionChecks.agreedLeader(run)).isEqualTo(TWO);
+        run.crash(ONE, false);
+        run.run(12 * S);
+        assertThat(kernel(run, TWO).token()).as("node 3 supports nobody").isZero();
+        assertThat(kernel(run, THREE).token()).isZero();
+        run.ask(THREE, ElectionProgram.PART, new ElectionAsk.DiskProblem(""));
+        run.run(20 * S);
+        assertThat(ElectionChecks.agreedLeader(run)).isNotNull();
         assertThat(run.violations()).isEmpty();
     }
 

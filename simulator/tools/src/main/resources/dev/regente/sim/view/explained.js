@@ -70,6 +70,7 @@ const Explained = {
     "clock-gap": ["its clocks stood still for {millis} ms: the lease may be over", "seus relógios ficaram parados por {millis} ms: a concessão pode ter acabado"],
     "renews": ["asks for a new token above {above} instead of {token}, because a follower had promised more", "pede um token novo acima de {above} em vez de {token}, porque um seguidor tinha prometido mais"],
     "ignored-stranger": ["ignores {from}, whose disk is not the one known: {reason}", "ignora {from}, cujo disco não é o conhecido: {reason}"],
+    "ignored-superseded-process": ["ignores {from}, because another process has used a copy of its disk", "ignora {from}, porque outro processo usou uma cópia do seu disco"],
     "ignored-earlier-life": ["ignores what {from} sent before its restart", "ignora o que {from} enviou antes de reiniciar"],
     "pre-check-no": ["tells {to} that an election is not needed or cannot help", "diz a {to} que uma eleição não é necessária ou não adianta"],
     "does-not-ask-for-the-lead": ["is the principal, but does not ask for the lead yet: {reason}", "é o titular, mas ainda não pede a liderança: {reason}"],

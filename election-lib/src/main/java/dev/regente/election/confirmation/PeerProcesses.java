@@ -1,0 +1,141 @@
+package dev.regente.election.confirmation;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRefused;
+import dev.regente.election.protocol.ElectionMessage.ReplaceRequest;
+import dev.regente.election.protocol.LocalNode;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * R13: tells apart processes that use copies of one disk. A restart raises the boot number, so a process is <i>superseded</i> if another one
+ * has spoken for its disk with the same or a higher boot number. It may lack the votes of that process, and is ignored until it has raised its
+ * own number, which it does only by giving up its vote.
+ *
+ * <p>This needs a host that names the session of each connection. Without one, {@link Peers} compares only boot numbers.
+ */
+final class PeerProcesses {
+    private record Speaker(long identity, int boot, long session) {
+        Value.Rec addTo(Value.Rec rec) {
+            return rec.with("identity", identity).with("boot", boot).with("session", session);
+        }
+
+        static Speaker of(Value.Rec rec) {
+            return new Speaker(rec.num("identity"), rec.integer("boot"), rec.num("session"));
+        }
+    }
+
+    private final LocalNode node;
+    private final Voter voter;
+
+    /** The session of the last connection with each peer. */
+    private final TreeMap<NodeId, Long> sessions = new TreeMap<>();
+
+    /** For each peer, the process that has sent the highest boot number first. */
+    private final TreeMap<NodeId, Speaker> newest = new TreeMap<>();
+
+    /** For each peer, the process that was the newest one before that. */
+    private final TreeMap<NodeId, Speaker> previous = new TreeMap<>();
+
+    /** For each peer, the session whose return from a copy this process has answered last. */
+    private final TreeMap<NodeId, Long> answered = new TreeMap<>();
+
+    /** The peers whose last message on the present connection came from a superseded process. */
+    private final TreeSet<NodeId> superseded = new TreeSet<>();
+
+    PeerProcesses(LocalNode node, Voter voter) {
+        this.node = node;
+        this.voter = voter;
+    }
+
+    /** A process has connected. That changes nothing until it sends a message: the connection may be an old one that a proxy has delayed. */
+    void connected(NodeId peer, long session) {
+        sessions.put(peer, session);
+        superseded.remove(peer);
+        Speaker earlier = previous.get(peer);
+        if (earlier != null && earlier.session() == session) {
+            // before any heartbeat, after which it would say that it is ready
+            refuse(peer, earlier.boot(), newest.get(peer).boot());
+        }
+    }
+
+    /** Whether the host names the sessions of this peer. */
+    boolean hasSession(NodeId peer) {
+        return sessions.containsKey(peer);
+    }
+
+    boolean isSuperseded(NodeId peer) {
+        return superseded.contains(peer);
+    }
+
+    /** Returns whether the sender is the newest process of its disk. If it is not, tells it which boot number it must exceed. */
+    boolean accepts(NodeId from, ElectionMessage message) {
+        Long session = sessions.get(from);
+        KnownDisks known = voter.record().disk().peers();
+        if (session == null || (known.has(from) && known.identity(from) != message.identity())) {
+            return true;
+        }
+        Speaker sender = new Speaker(message.identity(), message.boot(), session);
+        Speaker last = newest.get(from);
+        int lastBoot = last != null && last.identity() == sender.identity() ? last.boot() : 0;
+        int returnedBoot = known.returnedBoot(from);
+        boolean returns = message.body() instanceof ReplaceRequest && sender.boot() > TermRecord.Disk.LEAP;
+        int reservedBoot = returns && !session.equals(answered.get(from)) ? withRestarts(returnedBoot) : 0;
+        if (sender.boot() <= reservedBoot
+                || sender.boot() < returnedBoot
+                || (sender.boot() <= lastBoot && !sender.equals(last))) {
+            if (superseded.add(from)) {
+                node.explain("ignored-superseded-process", "from", from, "boot", sender.boot());
+            }
+            // two nodes that both are superseded would refuse each other's refusals for ever
+            if (!(message.body() instanceof ReplaceRefused)) {
+                refuse(from, sender.boot(), lastBoot);
+            }
+            return false;
+        }
+        superseded.remove(from);
+        newest.put(from, sender);
+        if (lastBoot > 0 && last.session() != session) {
+            previous.put(from, last);
+        } else if (lastBoot == 0) {
+            previous.remove(from);
+        }
+        if (returns && sender.boot() > returnedBoot) {
+            // the answer lets a copy vote, so the original must stay superseded after a restart of this node
+            voter.storeReturnedBoot(from, sender.identity(), sender.boot());
+            answered.put(from, session);
+        }
+        return true;
+    }
+
+    private void refuse(NodeId peer, int boot, int newestBoot) {
+        int returnedBoot = voter.record().disk().peers().returnedBoot(peer);
+        node.send(peer, ReplaceRefused.superseded(boot, Math.max(newestBoot, withRestarts(returnedBoot))));
+    }
+
+    /** The boot numbers up to this one are left to the copy that has returned last: its restarts must not overtake the next copy. */
+    private static int withRestarts(int returnedBoot) {
+        boolean hasRoom = returnedBoot > 0 && returnedBoot < Integer.MAX_VALUE - 2 * TermRecord.Disk.LEAP;
+        return hasRoom ? returnedBoot + TermRecord.Disk.LEAP / 2 : returnedBoot;
+    }
+
+    /** Saved only if the host names sessions, so that recorded runs keep their fingerprints. */
+    void fields(StateFields state) {
+        if (state.optional("sessions", !sessions.isEmpty())) {
+            state.byNode("sessions", "of", "number", sessions);
+            state.byNode("newestProcesses", "of", newest, (rec, it) -> it.addTo(rec), Speaker::of);
+            state.byNode("previousProcesses", "of", previous, (rec, it) -> it.addTo(rec), Speaker::of);
+            state.byNode("answeredSessions", "of", "number", answered);
+            state.nodes("superseded", superseded);
+        } else {
+            sessions.clear();
+            newest.clear();
+            previous.clear();
+            answered.clear();
+            superseded.clear();
+        }
+    }
+}

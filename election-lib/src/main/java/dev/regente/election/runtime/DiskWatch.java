@@ -1,0 +1,80 @@
+package dev.regente.election.runtime;
+
+import dev.regente.election.loop.Log;
+import dev.regente.election.tcp.MeshConfig;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Notices a disk on which nothing becomes durable although no write has failed: a write hangs, or the data directory was deleted. Used on the
+ * event loop only.
+ */
+final class DiskWatch {
+    private static final Log LOG = Log.of(DiskThread.class).queued();
+    private static final int LEAST_TICKS_UNTIL_HUNG = 5;
+
+    /** Elections succeed with writes of up to half a timeout, so a disk that is only slow stays far below this. */
+    private static final int TIMEOUTS_UNTIL_HUNG = 4;
+
+    private final String logName;
+    private final DiskThread disk;
+    private final Consumer<String> onChange;
+    private final long ticksUntilHung;
+    private final String hung;
+
+    /** The operation of the disk thread at the last tick, and for how many ticks it has run. A pause of the process adds no ticks. */
+    private long operation;
+
+    private long ticks;
+    private String problem = "";
+
+    /** @param onChange gets each new problem in words for an operator, and an empty text when it is over */
+    DiskWatch(MeshConfig config, DiskThread disk, Consumer<String> onChange) {
+        MeshConfig.Times times = config.times();
+        this.logName = config.logName();
+        this.disk = disk;
+        this.onChange = onChange;
+        this.ticksUntilHung =
+                Math.max(LEAST_TICKS_UNTIL_HUNG, TIMEOUTS_UNTIL_HUNG * times.answerNanos() / times.tickNanos());
+        this.hung = "a write to its data directory has not returned for more than "
+                + ticksUntilHung * times.tickNanos() / 1_000_000_000 + " s: check the disk";
+    }
+
+    Optional<String> problem() {
+        return problem.isEmpty() ? Optional.empty() : Optional.of(problem);
+    }
+
+    /** Called about once a second. */
+    void tick() {
+        long running = disk.runningOperation();
+        ticks = running != 0 && running == operation ? ticks + 1 : 0;
+        operation = running;
+        if (running == 0) {
+            disk.checkFiles();
+        }
+        String found = findProblem();
+        if (!found.equals(problem)) {
+            problem = found;
+            onChange.accept(found);
+            if (found.isEmpty()) {
+                LOG.info("{}: its disk answers again", logName);
+            } else {
+                LOG.error("{} neither votes nor leads: {}", logName, found);
+            }
+        }
+    }
+
+    private String findProblem() {
+        Optional<Path> deleted = disk.deletedFile();
+        if (deleted.isPresent()) {
+            return "its data directory was deleted, moved or overwritten while it ran (" + deleted.get()
+                    + " is gone). Do not just restart it: with an empty directory it could give tokens twice. Stop it, then put"
+                    + " the directory back or replace the node, as after a lost disk";
+        }
+        if (!problem.isEmpty() && disk.hasFailed()) {
+            return "a write to its data directory hung and then failed: fix the disk, and restart the node";
+        }
+        return ticks >= ticksUntilHung ? hung : "";
+    }
+}

@@ -1,0 +1,41 @@
+package dev.regente.election.storage;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file that must stay under its name.
+ *
+ * @param key identifies the file, such as its inode; null if the system has nothing of that kind
+ */
+record WatchedFile(Path path, @Nullable Object key) {
+    /** Watches the file that has this name now. */
+    static WatchedFile of(Path path) {
+        try {
+            return new WatchedFile(path, keyOf(path));
+        } catch (IOException e) {
+            return new WatchedFile(path, null);
+        }
+    }
+
+    /** Whether the name leads to no file any more, or to another one. */
+    boolean isGone() {
+        try {
+            Object present = keyOf(path);
+            return key != null && !key.equals(present);
+        } catch (NoSuchFileException e) {
+            return true;
+        } catch (IOException e) {
+            // such an error may pass, and says nothing about the file. If the disk is broken, the next write fails
+            return false;
+        }
+    }
+
+    private static @Nullable Object keyOf(Path path) throws IOException {
+        return Files.readAttributes(path, BasicFileAttributes.class).fileKey();
+    }
+}

@@ -1,0 +1,125 @@
+package dev.regente.election.tcp;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One address of a peer, and what the look-ups of its name have found. Looks nothing up itself. Used on the event loop only. */
+final class PeerAddress {
+    static final long LOOKUP_INTERVAL_NANOS = 500_000_000;
+
+    /** A look-up that hangs asks again only after about five seconds, so further ones run beside it. */
+    static final int MOST_RUNNING = 10;
+
+    /** Enough spellings for the 30 s for which a JVM remembers an address. */
+    private static final int RESPELLED_LETTERS = 6;
+
+    /** A look-up of this spelling of the name. Later ones have higher numbers. */
+    record Lookup(long number, String host) {}
+
+    final Address address;
+    private List<InetAddress> found = List.of();
+    private @Nullable InetAddress lastWorking;
+    private long started;
+    private long startedNanos;
+    private long newestAnswer;
+    private int running;
+    private boolean hasFailed;
+
+    PeerAddress(Address address) {
+        this.address = address;
+        if (address.isLiteral()) {
+            try {
+                found = List.of(address.resolve());
+            } catch (UnknownHostException e) {
+                hasFailed = true;
+            }
+        }
+    }
+
+    /** Returns where to connect. While look-ups fail, that is where the name pointed before, and where the peer answered last. */
+    List<InetSocketAddress> targets() {
+        List<InetAddress> hosts = new ArrayList<>(found);
+        if (hasFailed && lastWorking != null && !hosts.contains(lastWorking)) {
+            hosts.add(lastWorking);
+        }
+        return hosts.stream()
+                .map(host -> new InetSocketAddress(host, address.port()))
+                .toList();
+    }
+
+    /** The peer has answered at this target, which may be of another of its addresses. */
+    void worked(InetSocketAddress target) {
+        if (targets().contains(target)) {
+            lastWorking = target.getAddress();
+        }
+    }
+
+    boolean isResolving() {
+        return running > 0;
+    }
+
+    /** Says why there are no {@link #targets}. */
+    String problem() {
+        return hasFailed
+                ? "the name " + address.host() + " is unknown"
+                : "the look-up of the name " + address.host() + " has not returned";
+    }
+
+    /** Returns the look-up to start now, whose end {@link #finish} must get; null if none is due. */
+    @Nullable
+    Lookup startLookup(long now) {
+        if (address.isLiteral()
+                || running >= MOST_RUNNING
+                || (started > 0 && now - startedNanos < LOOKUP_INTERVAL_NANOS)) {
+            return null;
+        }
+        running++;
+        startedNanos = now;
+        started++;
+        // every other one is spelled as given, because some systems compare the names of their hosts file exactly
+        return new Lookup(started, started % 2 == 1 ? address.host() : respell(address.host(), started / 2));
+    }
+
+    /** Takes the result of a look-up, which is empty if it has failed. Returns whether there is a target that is new. */
+    boolean finish(Lookup lookup, List<InetAddress> result) {
+        running--;
+        if (lookup.number() < newestAnswer) {
+            return false;
+        }
+        List<InetSocketAddress> before = targets();
+        hasFailed = result.isEmpty();
+        if (!hasFailed) {
+            newestAnswer = lookup.number();
+            found = result;
+        }
+        return !before.containsAll(targets());
+    }
+
+    /**
+     * Changes the case of some letters, differently for each round. DNS ignores case, but the cache of the JVM does not. That cache keeps a
+     * failure for 10 s and an address for 30 s, and a library must not change it for the whole application.
+     */
+    static String respell(String host, long round) {
+        char[] spelling = host.toCharArray();
+        List<Integer> letters = new ArrayList<>();
+        for (int i = 0; i < spelling.length && letters.size() < RESPELLED_LETTERS; i++) {
+            if (spelling[i] < 128 && Character.isLetter(spelling[i])) {
+                letters.add(i);
+            }
+        }
+        long flips = letters.isEmpty() ? 0 : 1 + round % ((1L << letters.size()) - 1);
+        for (int bit = 0; bit < letters.size(); bit++) {
+            int place = letters.get(bit);
+            char letter = spelling[place];
+            if ((flips >> bit & 1) == 1) {
+                spelling[place] =
+                        Character.isUpperCase(letter) ? Character.toLowerCase(letter) : Character.toUpperCase(letter);
+            }
+        }
+        return new String(spelling);
+    }
+}

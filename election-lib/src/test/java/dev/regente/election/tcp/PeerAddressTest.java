@@ -1,0 +1,62 @@
+package dev.regente.election.tcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+class PeerAddressTest {
+    private final PeerAddress address = new PeerAddress(new Address("peer.test", 7101));
+    private long now;
+
+    private static InetSocketAddress machine(int number) throws UnknownHostException {
+        return new InetSocketAddress(InetAddress.getByAddress(new byte[] {127, 0, 0, (byte) number}), 7101);
+    }
+
+    private PeerAddress.Lookup next() {
+        now += PeerAddress.LOOKUP_INTERVAL_NANOS;
+        return address.startLookup(now);
+    }
+
+    @Test
+    void addressThatWorkedOutlastsAnOldAnswerOfTheCacheAndAnOutage() throws Exception {
+        address.finish(next(), List.of(machine(2).getAddress()));
+        address.worked(machine(2));
+        address.finish(next(), List.of(machine(1).getAddress()));
+        assertThat(address.targets()).containsExactly(machine(1));
+        assertThat(address.finish(next(), List.of())).isTrue();
+        assertThat(address.targets()).containsExactly(machine(1), machine(2));
+    }
+
+    @Test
+    void lateAnswerDoesNotReplaceANewerOne() throws Exception {
+        PeerAddress.Lookup slow = next();
+        assertThat(address.finish(next(), List.of(machine(2).getAddress()))).isTrue();
+        assertThat(address.finish(slow, List.of(machine(1).getAddress()))).isFalse();
+        assertThat(address.targets()).containsExactly(machine(2));
+    }
+
+    @Test
+    void lookupsAreLimitedInRateAndNumber() {
+        assertThat(next().host()).isEqualTo("peer.test");
+        assertThat(address.startLookup(now + 1)).isNull();
+        for (int running = 1; running < PeerAddress.MOST_RUNNING; running++) {
+            assertThat(next()).isNotNull();
+        }
+        assertThat(next()).isNull();
+    }
+
+    @Test
+    void spellingsDifferForLongerThanAJvmRemembersThem() {
+        assertThat(LongStream.range(0, 60).mapToObj(round -> PeerAddress.respell("Sales-1.internal", round)))
+                .doesNotHaveDuplicates()
+                .doesNotContain("Sales-1.internal")
+                .allMatch("sales-1.internal"::equalsIgnoreCase);
+        assertThat(PeerAddress.respell("n1", 7)).isEqualTo("N1");
+        assertThat(PeerAddress.respell("1-2", 7)).isEqualTo("1-2");
+    }
+}

@@ -1,0 +1,45 @@
+package dev.regente.sim.sales;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.replica.ReplicaAsk;
+import dev.regente.sales.replica.ReplicaKernel;
+import dev.regente.sales.replica.ReplicaNotice;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** A running replica hears at any moment of a storm that a clone has acted in its name. */
+class SupersededReplicaTest {
+    @Test
+    void logStaysSafeAndTheReplicaVotesAgain() {
+        int runs = Math.max(10, Runs.longRuns());
+        int[] lostVotes = {0};
+        for (int seed = 1; seed <= runs; seed++) {
+            Scenario scenario = SalesScenarios.replicas(seed % 2 == 0 ? "mixed" : "duels", 3, seed);
+            Simulation run = new ScenarioRun(new ReplicaSystem(), scenario).prepare(Choices.seeded(seed));
+            SplittableRandom random = new SplittableRandom(seed);
+            NodeId cloned = run.nodes().get(random.nextInt(3));
+            for (int i = 0; i < 4; i++) {
+                long number = random.nextLong();
+                run.at(
+                        random.nextLong(scenario.untilNanos() - AbstractElection.CALM_NANOS),
+                        s -> s.ask(cloned, ReplicaChecker.PART, new ReplicaAsk.Returned(number)));
+            }
+            run.watch((occurrence, world) -> lostVotes[0] += (int) occurrence.notices().stream()
+                    .filter(new ReplicaNotice.Eligible(false, ReplicaNotice.Eligible.RETURNED)::equals)
+                    .count());
+            run.run(scenario.untilNanos());
+            assertThat(run.violations()).as("seed %d", seed).isEmpty();
+            assertThat(run.kernel(cloned, ReplicaChecker.PART, ReplicaKernel.class)
+                            .votes())
+                    .as("seed %d", seed)
+                    .isTrue();
+        }
+        assertThat(lostVotes[0]).isGreaterThan(runs);
+    }
+}
