@@ -60,7 +60,7 @@ final class DiskWatch {
             if (found.isEmpty()) {
                 LOG.info("{}: its disk answers again", logName);
             } else {
-                LOG.error("{} neither votes nor leads: {}", logName, found);
+                LOG.error("{} gives no vote and acknowledges no write: {}", logName, found);
             }
         }
     }

@@ -13,7 +13,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** R13: several processes with copies of one disk never vote as one, and the one that remains gets its vote back. */
 class ClonesTest {
-    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 5_000 : 60;
+    /** The rarest known defect, a waiting vote that leaves with the raised boot number, shows at seed 135. */
+    private static final int SEEDS = Boolean.getBoolean("regente.long") ? 5_000 : 250;
+
     private static final long SETTLE_MILLIS = 6_000;
 
     private static ClonedCluster formed(long seed, boolean namesSessions, SplittableRandom random) {
@@ -95,13 +97,6 @@ class ClonesTest {
             returns += cluster.returns > 0 ? 1 : 0;
         }
         assertThat(returns).isGreaterThan(SEEDS * 9 / 10);
-    }
-
-    /** The restart of an earlier copy reached the boot number of the next one; a waiting vote left with the raised boot number. */
-    @ParameterizedTest
-    @ValueSource(ints = {102, 289})
-    void seedsThatFoundDefects(int seed) {
-        assertThat(disturbed(seed, true).violations).isEmpty();
     }
 
     @Test
