@@ -12,9 +12,14 @@ final class WatchedThreads extends ThreadGroup {
 
     private final String node;
 
+    @SuppressWarnings("removal") // called only on the JDKs that need it
     WatchedThreads(String node) {
         super("regente-" + node + "-http");
         this.node = node;
+        if (Runtime.version().feature() < 19) {
+            // these JDKs keep a group, and with it this class loader, unless it is a daemon whose last thread has ended
+            setDaemon(true);
+        }
     }
 
     @Override
