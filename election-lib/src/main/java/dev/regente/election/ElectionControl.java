@@ -74,13 +74,12 @@ public final class ElectionControl {
     }
 
     /**
-     * Returns the time at which the certificate expires that this node shows to the others; empty if it has none. From then on it
-     * cannot connect again.
-     *
-     * @throws IllegalStateException if the node was not started
+     * Returns the time at which the certificate expires that this node shows to the others, or before it an intermediate one or that of
+     * its authority. From then on new connections can be refused. Empty if the node has no certificate, or was not started.
      */
     public Optional<Instant> certificateEnd() {
-        return node.started().loop.certificateEnd();
+        ElectionDriver driver = local.last;
+        return driver == null ? Optional.empty() : driver.loop().certificateEnd();
     }
 
     /** Returns the members that this node knows, each with its address. Another node may know newer ones. */

@@ -77,7 +77,21 @@ final class Status {
                 byElection(all, it -> it.lead()
                         .map(lead -> lead.remaining().toMillis() / MILLIS)
                         .orElse(0.0)));
-        all.stream().findFirst().ifPresent(any -> clocks(any, text));
+        all.stream().findFirst().ifPresent(any -> {
+            clocks(any, text);
+            certificate(any, text);
+        });
+    }
+
+    /** Writes no value for a node without a certificate. */
+    private static void certificate(Election election, PrometheusText text) {
+        text.gauge(
+                "regente_node_certificate_expiry_seconds",
+                "When the first certificate in the chain of this node expires, in seconds since 1970. Only with TLS.",
+                election.control()
+                        .certificateEnd()
+                        .map(end -> Map.of("", end.getEpochSecond()))
+                        .orElse(Map.of()));
     }
 
     /** Writes the clocks that this node knows. All elections of a node have the same ones. */

@@ -71,6 +71,7 @@ final class Pem {
 
     /** Returns the private key for a public key. It must have no password, and be in PKCS #8 or in the older form of RSA or EC. */
     static PrivateKey privateKey(byte[] bytes, PublicKey publicKey, String name) throws CredentialException {
+        EllipticCurves.requireFor(publicKey, name);
         String problem = "no private key (a block that begins with -----BEGIN PRIVATE KEY-----)";
         for (Block block : blocks(bytes)) {
             if (KEYS.contains(block.label())) {

@@ -12,6 +12,15 @@ public final class TlsFailure {
 
     /** Describes the failure in a few words that can follow the name of the other side. */
     public static String describe(SSLException failure) {
+        return reasonOf(failure) + (isNotTls(failure) ? "" : runtimeHint());
+    }
+
+    /** Returns an addition to a reason if this runtime lacks elliptic curves, which the authority or the other side may use; else "". */
+    public static String runtimeHint() {
+        return EllipticCurves.areMissing() ? " (" + EllipticCurves.MISSING + ")" : "";
+    }
+
+    private static String reasonOf(SSLException failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof CertificateExpiredException) {
                 return "its certificate has expired (" + cause.getMessage() + ")";

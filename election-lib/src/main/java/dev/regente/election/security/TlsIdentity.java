@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,13 +21,13 @@ public final class TlsIdentity implements Credentials {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
 
     private final String cluster;
-    private final X509Certificate own;
+    private final CertificateExpiry expiry;
     private final SSLContext context;
     private final X509TrustManager trust;
 
-    private TlsIdentity(String cluster, X509Certificate own, SSLContext context, X509TrustManager trust) {
+    private TlsIdentity(String cluster, CertificateExpiry expiry, SSLContext context, X509TrustManager trust) {
         this.cluster = cluster;
-        this.own = own;
+        this.expiry = expiry;
         this.context = context;
         this.trust = trust;
     }
@@ -52,8 +51,11 @@ public final class TlsIdentity implements Credentials {
         try {
             TrustManager[] trust = OwnCertificate.trustManagers(authorities);
             // the cast is safe: the algorithm PKIX has only trust managers for X.509
-            TlsIdentity identity =
-                    new TlsIdentity(cluster, own, certificate.context(trust), (X509TrustManager) trust[0]);
+            TlsIdentity identity = new TlsIdentity(
+                    cluster,
+                    CertificateExpiry.of(certificate, authorities),
+                    certificate.context(trust),
+                    (X509TrustManager) trust[0]);
             HandshakeInMemory.run(identity.engine(true), identity.engine(false));
             return identity;
         } catch (SSLException e) {
@@ -68,8 +70,8 @@ public final class TlsIdentity implements Credentials {
     }
 
     @Override
-    public Optional<Instant> validUntil() {
-        return Optional.of(own.getNotAfter().toInstant());
+    public Optional<CertificateExpiry> expiry() {
+        return Optional.of(expiry);
     }
 
     /**
@@ -123,6 +125,6 @@ public final class TlsIdentity implements Credentials {
 
     @Override
     public String toString() {
-        return "a certificate that is valid until " + own.getNotAfter().toInstant();
+        return "a certificate that is valid until " + expiry.end();
     }
 }

@@ -1,17 +1,19 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.NanoClock;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.CredentialSource;
 import dev.regente.election.security.Credentials;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 
 /**
  * The current keys or certificates of this node. Reads the files again when they change; if the new ones cannot be used, it logs
- * why and keeps the old ones. Used on the event loop only, except for {@link #load}.
+ * why and keeps the old ones. Warns of a certificate that expires. Used on the event loop only, except for {@link #load}.
  */
 final class Keyring {
     private static final Log LOG = Log.of(Mesh.class);
@@ -23,6 +25,7 @@ final class Keyring {
     private volatile Credentials current;
     private int ticks;
     private boolean checking;
+    private String lastExpiryWarning = "";
 
     /** Modification times and sizes of the files when they were read; used on the background thread once the loop runs. */
     private volatile String loadedState;
@@ -57,9 +60,21 @@ final class Keyring {
 
     /** Regularly checks whether the files have changed. Called about once a second. */
     void tick() {
+        if (current != null) {
+            current.expiry()
+                    .flatMap(expiry -> expiry.warning(Instant.ofEpochMilli(NanoClock.wallMillis())))
+                    .ifPresent(this::warnOfExpiry);
+        }
         if (source != null && !checking && ++ticks >= TICKS_BETWEEN_CHECKS) {
             ticks = 0;
             checking = thread.execute(this::reloadIfChanged, e -> keepCurrent("they cannot be read again: " + e));
+        }
+    }
+
+    private void warnOfExpiry(String warning) {
+        if (!warning.equals(lastExpiryWarning)) {
+            lastExpiryWarning = warning;
+            LOG.warn("{}: {}", mesh.config.logName(), Warnings.printable(warning));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.regente.election.kernel.MalformedMessage;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.EventLoop;
 import dev.regente.election.loop.LoopTimer;
+import dev.regente.election.security.CertificateExpiry;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.Credentials;
 import dev.regente.election.wire.Frames;
@@ -174,7 +175,7 @@ public final class Mesh {
     /** Returns the time at which this node's certificate expires; empty if it has none. Can be called on any thread. */
     public Optional<Instant> certificateEnd() {
         Credentials current = keyring.current();
-        return current == null ? Optional.empty() : current.validUntil();
+        return current == null ? Optional.empty() : current.expiry().map(CertificateExpiry::end);
     }
 
     /** Starts to connect to the peers. */

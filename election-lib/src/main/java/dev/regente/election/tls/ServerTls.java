@@ -1,5 +1,6 @@
 package dev.regente.election.tls;
 
+import dev.regente.election.security.CertificateExpiry;
 import dev.regente.election.security.CredentialException;
 import dev.regente.election.security.HandshakeInMemory;
 import dev.regente.election.security.OwnCertificate;
@@ -13,6 +14,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -29,10 +31,12 @@ public final class ServerTls {
 
     private final SSLContext context;
     private final X509Certificate certificate;
+    private final CertificateExpiry expiry;
 
-    private ServerTls(SSLContext context, X509Certificate certificate) {
+    private ServerTls(SSLContext context, X509Certificate certificate, CertificateExpiry expiry) {
         this.context = context;
         this.certificate = certificate;
+        this.expiry = expiry;
     }
 
     /**
@@ -77,12 +81,11 @@ public final class ServerTls {
         String name = source.certificate().toString();
         try {
             OwnCertificate own = OwnCertificate.read(source.certificate(), source.key(), source.password());
-            SSLContext context = own.context(
-                    source.authority() == null
-                            ? null
-                            : OwnCertificate.trustManagers(OwnCertificate.readAuthorities(source.authority())));
+            List<X509Certificate> authorities =
+                    source.authority() == null ? List.of() : OwnCertificate.readAuthorities(source.authority());
+            SSLContext context = own.context(authorities.isEmpty() ? null : OwnCertificate.trustManagers(authorities));
             checkHandshake(context, host);
-            return new ServerTls(context, own.chain().get(0));
+            return new ServerTls(context, own.chain().get(0), CertificateExpiry.of(own, authorities));
         } catch (CredentialException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } catch (SSLException e) {
@@ -143,7 +146,7 @@ public final class ServerTls {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             String message = String.valueOf(cause.getMessage());
             if (cause instanceof CertPathBuilderException) {
-                return describeUntrusted(authority);
+                return describeUntrusted(authority) + TlsFailure.runtimeHint();
             }
             boolean isWrongName =
                     message.startsWith("No subject alternative") || message.startsWith("No name matching");
@@ -166,9 +169,17 @@ public final class ServerTls {
         return context;
     }
 
-    /** Returns the time at which the certificate expires. */
+    /** Returns the time at which the certificate expires, or before it an intermediate one or that of its authority. */
     public Instant validUntil() {
-        return certificate.getNotAfter().toInstant();
+        return expiry.end();
+    }
+
+    /**
+     * Returns a line for the log from 14 days before {@link #validUntil} on, which names the certificate that expires. The text changes
+     * once a day, in the last hour, and at the end, so log it whenever it differs from the last one.
+     */
+    public Optional<String> expiryWarning(Instant now) {
+        return expiry.warning(now);
     }
 
     @Override

@@ -40,8 +40,20 @@ public final class Authority {
     public Authority(String name) throws GeneralSecurityException {
         this.name = name;
         this.keys = newKeys();
+        this.certificate = certify(this, Duration.ofDays(29));
+    }
+
+    /** Creates an intermediate authority that is valid for this time from now on. */
+    Authority(String name, Authority issuer, Duration validFor) throws GeneralSecurityException {
+        this.name = name;
+        this.keys = newKeys();
+        this.certificate = issuer.certify(this, validFor);
+    }
+
+    /** Issues a certificate for another authority, or renews that of this one. */
+    X509Certificate certify(Authority other, Duration validFor) throws GeneralSecurityException {
         byte[] isAuthority = sequence(BASIC_CONSTRAINTS, TRUE, tagged(0x04, sequence(TRUE)));
-        this.certificate = issue(name, keys, isAuthority, Instant.now().plus(Duration.ofDays(1)));
+        return issue(other.name, other.keys, isAuthority, Instant.now().plus(validFor));
     }
 
     static KeyPair newKeys() throws GeneralSecurityException {

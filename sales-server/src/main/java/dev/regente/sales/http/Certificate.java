@@ -19,7 +19,8 @@ import org.eclipse.jetty.util.ssl.SslContextFactory;
 
 /**
  * The HTTPS certificate of this server. Every two seconds it checks whether the files have changed. It validates a new
- * certificate and then uses it for new connections; if it is invalid, the old one stays in use and the log says why.
+ * certificate and then uses it for new connections; if it is invalid, the old one stays in use and the log says why. It also warns
+ * of a certificate that expires.
  */
 final class Certificate implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(Certificate.class);
@@ -34,6 +35,7 @@ final class Certificate implements AutoCloseable {
     private volatile ServerTls current;
     private List<Object> lastState;
     private List<Object> rejectedState = List.of();
+    private String lastExpiryWarning = "";
 
     /**
      * Reads the files and starts to watch them.
@@ -66,7 +68,15 @@ final class Certificate implements AutoCloseable {
         return current.validUntil();
     }
 
+    private void warnOfExpiry(String warning) {
+        if (!warning.equals(lastExpiryWarning)) {
+            lastExpiryWarning = warning;
+            LOG.warn("HTTPS: {}", warning);
+        }
+    }
+
     private void refresh() {
+        current.expiryWarning(Instant.now()).ifPresent(this::warnOfExpiry);
         List<Object> state = fileState();
         if (state.equals(lastState)) {
             return;

@@ -83,9 +83,26 @@ public final class ElectionMeters implements ElectionMetrics {
         gauge("regente.term", "The term of the known leader, 0 if none", name, each -> each.leadership()
                 .term());
         if (watched.size() == 1) {
-            // all elections of a node have the same clocks
+            // all elections of a node have the same clocks and certificate
+            certificateGauge(name);
             election.config().roster().ids().forEach(node -> clockGauge(name, node));
         }
+    }
+
+    private void certificateGauge(String name) {
+        Gauge.builder("regente.node.certificate.expiry.seconds", watched, all -> certificateEnd(all.get(name)))
+                .description(
+                        "When the first certificate in the chain of this node expires, in seconds since 1970; NaN without TLS")
+                .tags(tags)
+                .strongReference(true)
+                .register(registry);
+    }
+
+    private static double certificateEnd(Election election) {
+        return election.control()
+                .certificateEnd()
+                .map(end -> (double) end.getEpochSecond())
+                .orElse(Double.NaN);
     }
 
     private void clockGauge(String name, NodeId node) {

@@ -90,6 +90,10 @@ class ElectionMetersIT {
             assertThat(registry.get("regente.leader").gauge().value()).isEqualTo(1);
             assertThat(registry.get("regente.term").gauge().value()).isEqualTo(1);
             assertThat(registry.get("regente.mute").gauge().value()).isZero();
+            assertThat(registry.get("regente.node.certificate.expiry.seconds")
+                            .gauge()
+                            .value())
+                    .isNaN();
             assertThat(registry.get("regente.clock.offset.seconds")
                             .tags("clock", "n1")
                             .gauge()

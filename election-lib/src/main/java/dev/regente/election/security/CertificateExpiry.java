@@ -1,0 +1,74 @@
+package dev.regente.election.security;
+
+import java.security.GeneralSecurityException;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The first expiry in the chain of a certificate: its own, that of an intermediate certificate, or that of its authority.
+ *
+ * @param end when that certificate expires
+ * @param what that certificate, for messages
+ */
+public record CertificateExpiry(Instant end, String what) {
+    private static final Duration WARNING_TIME = Duration.ofDays(14);
+    private static final Comparator<X509Certificate> BY_END = Comparator.comparing(X509Certificate::getNotAfter);
+
+    /** Follows a certificate up to its authority. Others in the two files do not count, nor does an issuer that was renewed. */
+    public static CertificateExpiry of(OwnCertificate own, List<X509Certificate> authorities) {
+        List<X509Certificate> candidates = new ArrayList<>(own.chain());
+        X509Certificate leaf = candidates.remove(0);
+        candidates.addAll(authorities);
+        X509Certificate first = leaf;
+        X509Certificate current = leaf;
+        while (!authorities.contains(current)) {
+            X509Certificate issued = current;
+            List<X509Certificate> issuers =
+                    candidates.stream().filter(each -> hasIssued(each, issued)).toList();
+            if (issuers.isEmpty()) {
+                break;
+            }
+            candidates.removeAll(issuers);
+            current = issuers.stream().max(BY_END).orElseThrow();
+            first = BY_END.compare(current, first) < 0 ? current : first;
+        }
+        String what = "the certificate in " + own.name();
+        return new CertificateExpiry(
+                first.getNotAfter().toInstant(),
+                first.equals(leaf)
+                        ? what
+                        : "the certificate of " + first.getSubjectX500Principal() + ", on which " + what + " depends,");
+    }
+
+    private static boolean hasIssued(X509Certificate issuer, X509Certificate issued) {
+        if (!issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal())) {
+            return false;
+        }
+        try {
+            issued.verify(issuer.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException e) {
+            return false; // another authority with the same name
+        }
+    }
+
+    /** Returns a warning from 14 days before the end on. Its text changes once a day, in the last hour, and at the end. */
+    public Optional<String> warning(Instant now) {
+        Duration left = Duration.between(now, end);
+        if (left.compareTo(WARNING_TIME) >= 0) {
+            return Optional.empty();
+        }
+        if (left.isNegative()) {
+            return Optional.of(what + " has expired, on " + end
+                    + ": open connections stay, but new ones can be refused; renew it");
+        }
+        String within = left.toHours() == 0 ? "an hour" : left.toDays() == 0 ? "a day" : (left.toDays() + 1) + " days";
+        return Optional.of(what + " expires within " + within + ", on " + end
+                + ": renew it, or new connections can be refused from then on");
+    }
+}

@@ -1,0 +1,24 @@
+package dev.regente.election.security;
+
+import java.security.PublicKey;
+import java.security.Security;
+
+/** Up to Java 21, elliptic curves are in a module that {@code jlink} leaves out unless it is named. Good keys then look damaged. */
+final class EllipticCurves {
+    /** What is wrong with such a runtime, and what to do. */
+    static final String MISSING =
+            "this Java runtime lacks the module jdk.crypto.ec, which elliptic curves need: add it to --add-modules of jlink";
+
+    private EllipticCurves() {}
+
+    static boolean areMissing() {
+        return Security.getProviders("KeyFactory.EC") == null;
+    }
+
+    /** Throws if this runtime cannot use the key of the certificate with this name for lack of the module. */
+    static void requireFor(PublicKey key, String name) throws CredentialException {
+        if (areMissing() && Security.getProviders("KeyFactory." + key.getAlgorithm()) == null) {
+            throw new CredentialException("the key in " + name + " cannot be used, because " + MISSING);
+        }
+    }
+}
