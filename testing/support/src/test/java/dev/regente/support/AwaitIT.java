@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 
-class AwaitTest {
+class AwaitIT {
     private static void awaitInVain() {
         Await.await("a leader", () -> {
             throw new IllegalStateException();
@@ -14,8 +14,8 @@ class AwaitTest {
     @Test
     void failedWaitShowsEachReportUntilItIsRemoved() {
         Runnable remove = Await.reportOnFailure(() -> "n1 follows n3");
-        assertThatThrownBy(AwaitTest::awaitInVain).hasMessageEndingWith("a leader\nn1 follows n3");
+        assertThatThrownBy(AwaitIT::awaitInVain).hasMessageEndingWith("a leader\nn1 follows n3");
         remove.run();
-        assertThatThrownBy(AwaitTest::awaitInVain).hasMessageEndingWith("a leader");
+        assertThatThrownBy(AwaitIT::awaitInVain).hasMessageEndingWith("a leader");
     }
 }
