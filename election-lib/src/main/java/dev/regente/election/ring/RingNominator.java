@@ -292,6 +292,7 @@ public final class RingNominator implements Nominator {
                 ? node.roster().outranks(lap.nominee(), node.self())
                 : !confirmation.isCampaigning();
         if (canFollow
+                && !isOvertaken(lap)
                 && confirmation.maySeekLeader()
                 && confirmation.whyIneligible() == null
                 && !failedNominees.contains(lap.nominee())) {
@@ -299,6 +300,16 @@ public final class RingNominator implements Nominator {
             confirmation.withdraw();
             waitFor(lap.nominee(), limited(lap.withinNanos()));
         }
+    }
+
+    /**
+     * Whether a lower nominee was chosen before a term in which this node has voted since. On slow links its campaign is long over when
+     * the lap arrives, and after a split vote all nodes would wait for each other.
+     */
+    private boolean isOvertaken(Nominated lap) {
+        return node.settings().staggers()
+                && node.roster().outranks(node.self(), lap.nominee())
+                && confirmation.ownPreVoteAnswer().promisedTerm() > lap.aboveTerm();
     }
 
     /** Handles the nomination of this node: campaigns, or declines. */

@@ -41,7 +41,8 @@ class StaggerLivenessTest {
         LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("obstacle");
             Obstacle obstacle = Obstacle.values()[(int) (seed % Obstacle.values().length)];
-            int nodes = List.of(5, 7, 11).get(draw.choose(3));
+            // a lap takes a link's latency for each node, so Ring meets the bound only up to the advised nine voters
+            int nodes = List.of(5, 7, algorithm == Nomination.RING ? 9 : 11).get(draw.choose(3));
             // a majority must be left, without the leader, which may be any node
             int most = obstacle == Obstacle.INELIGIBLE ? nodes - 2 : (nodes - 1) / 2 - 1;
             List<NodeId> ids = Scenario.Cluster.ids(nodes);
@@ -90,6 +91,18 @@ class StaggerLivenessTest {
             SteadyScenarios.check(mixed, SteadyScenarios.draw(algorithm, safety, seed));
             GeneratedRun.check(mixed, ElectionScenarios.draw(algorithm, safety, nodes, seed, Choices.seeded(seed)));
         });
+    }
+
+    /** The lower nodes lose their laps and split the vote. Their nominations arrive long after that, and must not stop the best node. */
+    @Test
+    void bestNodeOfRingDoesNotWaitForNomineesThatHaveFailed() {
+        SteadyScenarios.check(ScenarioYaml.read("late-nominations.yaml", """
+                until: 39400ms
+                cluster: { algorithm: ring, safety: tokens, nodes: 11, heartbeat: 100ms, timeout: 1100ms }
+                network: { latency: 373ms }
+                storage: { sync: 258ms }
+                faults: [{ at: 19700ms, crash: [9, 10, 11], silent: true }]
+                """));
     }
 
     @Test
