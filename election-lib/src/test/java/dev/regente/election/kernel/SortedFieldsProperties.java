@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.AlphaChars;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.constraints.StringLength;
+import net.jqwik.api.statistics.Statistics;
 
 /** Tests that fields behave like a sorted map, however they are created. */
 class SortedFieldsProperties {
@@ -28,6 +29,10 @@ class SortedFieldsProperties {
             expected.put(name, value);
             oneByOne = oneByOne.with(name, value);
         }
+        Statistics.label("a name is repeated")
+                .collect(expected.size() < names.size())
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 30));
+
         for (Map<String, Value> fields : List.of(
                 oneByOne.fields(), SortedFields.of(names, values), new Value.Rec("r", Map.copyOf(expected)).fields())) {
             assertThat(fields).isEqualTo(expected).hasSameHashCodeAs(expected).hasToString(expected.toString());

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.Arrays;
+import java.util.List;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Combinators;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 
 /** Tests that encoded values are decoded again, and that other bytes are rejected without harm. */
 class ValueCodecProperties {
@@ -20,14 +23,18 @@ class ValueCodecProperties {
     }
 
     @Property
-    void anyBytesAreDecodedOrRejected(@ForAll byte[] bytes) {
+    void anyBytesAreDecodedOrRejected(@ForAll("bytes") byte[] bytes) {
+        boolean decoded = false;
         try {
             // a value decoded from any bytes can be encoded and decoded again
             Value value = ValueCodec.decode(bytes);
+            decoded = true;
             assertThat(ValueCodec.decode(ValueCodec.encode(value))).isEqualTo(value);
         } catch (IllegalArgumentException refused) {
             assertThat(refused).hasMessageMatching("(?s).+");
         }
+        Statistics.label("decoded").collect(decoded).coverage(tries -> tries.check(true)
+                .percentage(share -> share >= 20));
     }
 
     @Property
@@ -43,6 +50,19 @@ class ValueCodecProperties {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ValueCodec.decode(text))
                 .withMessageContaining("with 1 bytes left");
+    }
+
+    /** Noise almost never gets past the first byte, so most of these are encoded values with one other byte. */
+    @Provide
+    Arbitrary<byte[]> bytes() {
+        Arbitrary<byte[]> damaged = Combinators.combine(
+                        values(), Arbitraries.integers().between(0, 200), Arbitraries.bytes())
+                .as((value, place, other) -> {
+                    byte[] bytes = ValueCodec.encode(value);
+                    bytes[bytes.length - 1 - place % bytes.length] = other;
+                    return bytes;
+                });
+        return Arbitraries.oneOf(List.of(damaged, damaged, Arbitraries.bytes().array(byte[].class)));
     }
 
     @Provide

@@ -13,12 +13,18 @@ import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 
 class FlatStateProperties {
 
     @Property(tries = 500)
     void changeTurnsOneStateIntoNext(@ForAll("values") Value before, @ForAll("values") Value after) {
         Map<String, String> state = new TreeMap<>(FlatState.of(before));
+        Statistics.label("the states share a path")
+                .collect(!Collections.disjoint(
+                        state.keySet(), FlatState.of(after).keySet()))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
+
         FlatState.change(state, FlatState.of(after)).forEach((path, text) -> {
             if (text == null) {
                 assertThat(state.remove(path)).as(path).isNotNull();

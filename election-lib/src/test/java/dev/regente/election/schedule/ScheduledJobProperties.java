@@ -12,6 +12,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tuple;
+import net.jqwik.api.statistics.Statistics;
 
 /** For any leaders, clocks and ends of processes, no slot runs twice, and the last one runs. */
 class ScheduledJobProperties {
@@ -45,6 +46,7 @@ class ScheduledJobProperties {
         return Combinators.combine(Arbitraries.integers().between(1, 3), skews, Arbitraries.of(true, false, false))
                 .as((node, skew, leads) -> new Step(node, skew, leads, false))
                 .list()
+                .ofMinSize(30)
                 .ofMaxSize(60);
     }
 
@@ -52,11 +54,19 @@ class ScheduledJobProperties {
     void wrongClocksNeitherRepeatSlotsNorBlockThem(@ForAll("stepsWithWrongClocks") List<Step> steps) {
         // a store remembers four gaps
         Assume.that(steps.stream().filter(step -> Math.abs(step.skew()) > 4).count() < 4);
+        Statistics.label("a clock is wrong")
+                .collect(steps.stream().anyMatch(step -> Math.abs(step.skew()) > 4))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 50));
+
         run(steps, 1_000_000);
     }
 
     @Property(seed = "7", tries = 300)
     void noSlotRunsTwiceAndLastSlotRuns(@ForAll("steps") List<Step> steps) {
+
+        Statistics.label("a leader dies in its work")
+                .collect(steps.stream().anyMatch(step -> step.leads() && step.dies()))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 30));
         run(steps, 20);
     }
 

@@ -16,6 +16,7 @@ import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
+import net.jqwik.api.statistics.Statistics;
 
 class JournalProperties {
     private static Path directory;
@@ -68,6 +69,10 @@ class JournalProperties {
             found = journal.takeRestored();
             journal.append(List.of(Value.of(77)));
         }
+
+        Statistics.label("the last write is lost")
+                .collect(found.size() == confirmed.size())
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 25));
         assertThat(found.subList(0, confirmed.size())).isEqualTo(confirmed);
         assertThat(found.size()).isBetween(confirmed.size(), confirmed.size() + 1);
         if (found.size() > confirmed.size()) {

@@ -17,6 +17,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.statistics.Statistics;
 
 class FrameProperties {
 
@@ -71,6 +72,9 @@ class FrameProperties {
             }
         }
         assertThat(read).isEqualTo(expected);
+        Statistics.label("a frame needs several reads")
+                .collect(sizes.stream().anyMatch(size -> size > 3000))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 45));
     }
 
     @Property(tries = 500)

@@ -35,6 +35,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.Size;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;
+import net.jqwik.api.statistics.Statistics;
 
 /**
  * A patient, a stranger who knows the patient's name and CPF, and the staff send requests in any order. The stranger never sees
@@ -121,6 +122,8 @@ class AccessProperties {
         /** The days of the bookings that belong to the patient; no two bookings have the same. */
         private final Set<String> patientDays = new HashSet<>();
 
+        private int attacksOnBookings;
+
         Run() {
             node.write(db -> {
                 List.of("bookings", "cancelled", "patients", "history", "codes", "apart", "checked", "causes")
@@ -166,6 +169,7 @@ class AccessProperties {
             Line reply = answer(step);
             Set<String> after = allBookings();
             if (step.who() == Person.STRANGER) {
+                attacksOnBookings += patientDays.isEmpty() ? 0 : 1;
                 assertThat(patientDays).as("%s: %s", step, reply).noneMatch(day -> reply.toString()
                         .contains(day));
                 assertThat(after).as("%s: %s", step, reply).containsAll(patientDays);
@@ -253,10 +257,14 @@ class AccessProperties {
         }
     }
 
-    @Property(tries = 25, seed = "20231217")
-    void strangerNeverSeesOrChangesBookingsOfPatient(@ForAll @Size(min = 5, max = 40) List<@From("steps") Step> steps) {
+    @Property(tries = 20, seed = "20231217")
+    void strangerNeverSeesOrChangesBookingsOfPatient(
+            @ForAll @Size(min = 30, max = 45) List<@From("steps") Step> steps) {
         Run run = new Run();
         steps.forEach(run::take);
         run.checkPatientSeesAllOwnBookings();
+        Statistics.label("the stranger tries three requests while the patient has a booking")
+                .collect(run.attacksOnBookings >= 3)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 60));
     }
 }

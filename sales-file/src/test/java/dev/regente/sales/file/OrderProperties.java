@@ -16,6 +16,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 
 /** Exports with a line for each item of an order, with refunds and statuses. */
 class OrderProperties {
@@ -105,6 +106,10 @@ class OrderProperties {
                 }
             }
             if (offered.isEmpty()) {
+                Statistics.label("the file asks a question")
+                        .collect(!answers.isEmpty())
+                        .coverage(tries -> tries.check(true).percentage(share -> share >= 45));
+
                 assertThat(recorded(before))
                         .isEqualByComparingTo(before.summary().all().total());
                 return;
@@ -140,6 +145,10 @@ class OrderProperties {
             upload = Upload.check(file, and(answers, "once-per=Order ID"));
         }
         assertThat(upload.summary().bad()).as(new String(file, UTF_8)).isEmpty();
+
+        Statistics.label("a refund is not on the first line")
+                .collect(orders.stream().anyMatch(order -> order.refund() > 0 && order.refundAt() % order.items() > 0))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 20));
         int left = orders.stream().mapToInt(Order::left).sum();
         assertThat(recorded(upload)).as(new String(file, UTF_8)).isEqualByComparingTo(BigDecimal.valueOf(left));
     }

@@ -25,6 +25,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.LongRange;
+import net.jqwik.api.statistics.Statistics;
 
 /** What is written in any usual form is read back, and a file either asks or has the right sum. */
 class SalesFileProperties {
@@ -98,6 +99,9 @@ class SalesFileProperties {
     @Property(tries = 40, seed = SEED)
     void ordinaryFileIsReadWithoutQuestionAndWithSameIdsInEachDialect(@ForAll("sales") List<Sale> sales)
             throws Exception {
+
+        Statistics.label("five sales or more").collect(sales.size() >= 5).coverage(tries -> tries.check(true)
+                .percentage(share -> share >= 35));
         List<String> ids = null;
         for (String separator : List.of(",", ";", "\t")) {
             Upload upload = Upload.check(file(separator, lines(sales)), List.of());

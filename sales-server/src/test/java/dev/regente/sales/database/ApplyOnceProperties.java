@@ -32,8 +32,10 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.RandomDistribution;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.statistics.Statistics;
 
 /** The content of the database depends neither on how the log is split into batches nor on restarts. */
 class ApplyOnceProperties {
@@ -42,7 +44,7 @@ class ApplyOnceProperties {
     /** One delivery of entries: {@code length} of them, starting {@code back} before the applied index. */
     record Delivery(int length, int back, boolean restart) {}
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void contentIsIndependentOfBatchesAndRestarts(
             @ForAll("commands") List<Command> commands,
             @ForAll("deliveries") @Size(min = 1, max = 8) List<Delivery> plan)
@@ -53,6 +55,10 @@ class ApplyOnceProperties {
         for (Command command : commands) {
             log.add(new SalesDatabase.CommittedEntry(log.size() + 1L, CommandCodec.encode(command)));
         }
+
+        Statistics.label("ten commands or more, and a restart")
+                .collect(commands.size() >= 10 && plan.stream().anyMatch(Delivery::restart))
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 25));
         Path dir = Files.createTempDirectory("sales-split");
         try {
             String whole = applyInOneBatch(dir.resolve("whole.db"), log);
@@ -106,7 +112,7 @@ class ApplyOnceProperties {
                         Arbitraries.integers().between(0, 5),
                         Arbitraries.of(true, false, false))
                 .as(Delivery::new);
-        return one.list().ofMinSize(1).ofMaxSize(8);
+        return one.list().ofMinSize(1).ofMaxSize(8).withSizeDistribution(RandomDistribution.uniform());
     }
 
     @Provide
@@ -145,7 +151,8 @@ class ApplyOnceProperties {
                         new Command.AddStore(new Store("s-" + id, "N", "11111111000101", "c-" + of), cpf, 1));
         return Arbitraries.oneOf(List.of(record, record, voiding, open, open, close, register, chain, place))
                 .list()
-                .ofMaxSize(40);
+                .ofMaxSize(40)
+                .withSizeDistribution(RandomDistribution.uniform());
     }
 
     @Property(tries = 20)

@@ -5,24 +5,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.regente.sales.history.Linearization.Call;
 import dev.regente.sales.history.SalesHistory.Outcome;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.statistics.Statistics;
 
 /** Compares the search with the definition, which tries every order of every subset of the unanswered calls. */
 class LinearizationProperties {
     private static final int MAX_CALLS = 6;
 
     /**
-     * A call that adds to a counter and returns its new value. The values are so small that about half of the histories
-     * are linearizable.
+     * A call that adds to a counter and returns its new value. Random results would seldom have an order, so most
+     * calls return what a counter does, and only their overlaps and a few wrong results decide.
      */
-    private static Call<Integer> call(Random random) {
-        long asked = random.nextInt(8);
+    private static Call<Integer> call(Random random, int place, int step, int counter) {
+        long asked = Math.max(0, 2 * place - random.nextInt(5));
         long came = random.nextInt(4) == 0 ? Linearization.NEVER : asked + random.nextInt(6);
-        int step = random.nextInt(3);
-        int result = random.nextInt(4);
+        int result = random.nextInt(5) == 0 ? random.nextInt(counter + 2) : counter;
         boolean answered = came != Linearization.NEVER;
         return new Call<>(
                 "+" + step + "=" + result,
@@ -36,10 +37,21 @@ class LinearizationProperties {
         Random random = new Random(seed);
         List<Call<Integer>> calls = new ArrayList<>();
         int count = 1 + random.nextInt(MAX_CALLS);
+        int counter = 0;
         for (int i = 0; i < count; i++) {
-            calls.add(call(random));
+            int step = random.nextInt(3);
+            counter += step;
+            calls.add(call(random, i, step, counter));
         }
+        Collections.shuffle(calls, random);
         boolean exists = hasValidOrder(calls, 0, new ArrayList<>());
+        Statistics.label("three calls or more have an order")
+                .collect(exists && count >= 3)
+                .coverage(tries -> tries.check(true).percentage(share -> share >= 15));
+
+        Statistics.label("no order").collect(!exists).coverage(tries -> tries.check(true)
+                .percentage(share -> share >= 15));
+
         assertThat(Linearization.check(calls, 0, 1_000_000).outcome())
                 .as("%s", calls)
                 .isEqualTo(exists ? Outcome.OK : Outcome.VIOLATED);

@@ -15,6 +15,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import net.jqwik.api.statistics.Statistics;
 
 class ReplicaCodecProperties {
     private final ReplicaCodec codec = new ReplicaCodec();
@@ -34,13 +35,22 @@ class ReplicaCodecProperties {
             bytes[Math.floorMod(cut + i * 7, bytes.length)] ^= noise[i];
         }
         assertDecodedOrRejected(bytes);
+        // so much noise seldom gets past the first field, as one flipped bit does
+        bytes = codec.encode(message);
+        bytes[bytes.length - 1 - Math.floorMod(cut, bytes.length)] ^= 1;
+        boolean decoded = assertDecodedOrRejected(bytes);
+        Statistics.label("a changed message is decoded").collect(decoded).coverage(tries -> tries.check(true)
+                .percentage(share -> share >= 20));
     }
 
-    private void assertDecodedOrRejected(byte[] bytes) {
+    /** Returns whether the bytes were decoded. */
+    private boolean assertDecodedOrRejected(byte[] bytes) {
         try {
             assertThat(codec.decode(bytes)).isNotNull();
+            return true;
         } catch (MalformedMessage e) {
             assertThat(e).hasMessageStartingWith("no replica message");
+            return false;
         }
     }
 

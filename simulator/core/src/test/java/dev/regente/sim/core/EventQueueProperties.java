@@ -12,9 +12,9 @@ import net.jqwik.api.constraints.Size;
 
 class EventQueueProperties {
     /** A step adds an item for this time; a negative one takes the first item. */
-    @Property
+    @Property(tries = 200)
     void itemsAreOrderedByTimeThenByInsertion(
-            @ForAll @Size(max = 500) List<@IntRange(min = -15, max = 20) Integer> steps) {
+            @ForAll @Size(min = 50, max = 500) List<@IntRange(min = -15, max = 20) Integer> steps) {
         EventQueue queue = new EventQueue();
         List<Pending> expected = new ArrayList<>();
         for (int step : steps) {

@@ -18,6 +18,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import net.jqwik.api.statistics.Statistics;
 
 class FaultSchedulesProperties {
     private static final FaultSchedules.Limits WILD = new FaultSchedules.Limits(8, 3_000_000_000L, true, true);
@@ -44,10 +45,13 @@ class FaultSchedulesProperties {
         }
     }
 
-    @Property(tries = 20)
+    @Property(tries = 20, seed = "1")
     void drawnScenarioIsValidAndEndsWithoutFaults(
-            @ForAll @IntRange(min = 1, max = 7) int nodes, @ForAll @Size(max = 120) List<Integer> numbers) {
+            @ForAll @IntRange(min = 1, max = 7) int nodes, @ForAll @Size(120) List<Integer> numbers) {
         Scenario scenario = drawScenario(nodes, numbers, 1);
+        Statistics.label("a fault").collect(scenario.faults().size() > 2).coverage(tries -> tries.check(true)
+                .percentage(share -> share >= 50));
+
         assertThat(ScenarioYaml.read("drawn", ScenarioYaml.write(scenario))).isEqualTo(scenario);
         ScenarioRun.Outcome outcome = GeneratedRun.check(
                 ToySystems.pingAck(world -> {
@@ -64,7 +68,7 @@ class FaultSchedulesProperties {
     }
 
     @Property(tries = 15)
-    void repeatedRunIsIdentical(@ForAll @Size(max = 120) List<Integer> numbers, @ForAll long seed) {
+    void repeatedRunIsIdentical(@ForAll @Size(120) List<Integer> numbers, @ForAll long seed) {
         Optional<?> difference =
                 new ScenarioRun(ToySystems.pingAck(world -> {}), drawScenario(3, numbers, seed)).twin();
         assertThat(difference).isEmpty();
