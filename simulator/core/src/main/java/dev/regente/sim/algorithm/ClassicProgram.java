@@ -11,8 +11,10 @@ import java.util.Set;
 
 /** Runs kernels of the election library's level {@code classic}, with a failure-detector oracle if there is one. */
 public final class ClassicProgram implements Program {
+
     private final Scenario.Cluster cluster;
     private final boolean connected;
+    private final boolean startsConnected;
     private final Maker kernels;
     private final Set<NodeId> started = new HashSet<>(); // never iterated: its order is undefined
 
@@ -25,6 +27,20 @@ public final class ClassicProgram implements Program {
 
     /** @param connected whether kernels receive events about their connections */
     public ClassicProgram(Scenario.Cluster cluster, boolean connected, Maker kernels) {
+        this(cluster, connected, false, kernels);
+    }
+
+    /** Creates the program of a ring; {@code connected} as above. */
+    public static ClassicProgram ofRing(Scenario scenario, boolean connected, Maker kernels) {
+        Scenario.Cluster cluster = scenario.cluster();
+        boolean startsConnected = cluster.ids().size() > MOST_ANNOUNCED
+                && !cluster.detector().oracle()
+                && !scenario.network().announcesConnections();
+        return new ClassicProgram(cluster, connected, startsConnected, kernels);
+    }
+
+    private ClassicProgram(Scenario.Cluster cluster, boolean connected, boolean startsConnected, Maker kernels) {
+        this.startsConnected = startsConnected;
         this.cluster = cluster;
         this.connected = connected;
         this.kernels = kernels;
@@ -41,6 +57,11 @@ public final class ClassicProgram implements Program {
     @Override
     public List<NodeId> connections(NodeId node, List<NodeId> all) {
         return connected ? Program.super.connections(node, all) : List.of();
+    }
+
+    @Override
+    public boolean startsConnected() {
+        return startsConnected;
     }
 
     @Override

@@ -84,7 +84,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.ids().get(i),
                     cluster.ids().get((i + 1) % cluster.ids().size()));
         }
-        return new ClassicProgram(cluster, !faultFree, (node, first) -> {
+        return ClassicProgram.ofRing(scenario, !faultFree, (node, first) -> {
             ClassicSettings settings = new ClassicSettings(
                     node,
                     // without failures the successor is enough: a ring of a million nodes needs no million lists

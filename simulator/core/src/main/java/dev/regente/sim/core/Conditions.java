@@ -29,6 +29,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
      * @param regions the latencies between regions, in place of {@code latency}
      * @param closeOvertakes whether the others may learn that a crashed node's connection has closed before they get its
      *     last messages, as in the simulator up to version 0.2; over TCP that cannot happen
+     * @param announcesConnections whether a large textbook ring gets an event for each connection at its start, as in the
+     *     simulator up to version 0.5
      */
     public record Network(
             Latency latency,
@@ -40,7 +42,34 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             int corruptPpm,
             Topology topology,
             Regions regions,
-            boolean closeOvertakes) {
+            boolean closeOvertakes,
+            boolean announcesConnections) {
+
+        /** Creates a network in which a large textbook ring starts connected. */
+        public Network(
+                Latency latency,
+                int lossPpm,
+                int duplicatePpm,
+                int stragglePpm,
+                long stragglerNanos,
+                boolean reorder,
+                int corruptPpm,
+                Topology topology,
+                Regions regions,
+                boolean closeOvertakes) {
+            this(
+                    latency,
+                    lossPpm,
+                    duplicatePpm,
+                    stragglePpm,
+                    stragglerNanos,
+                    reorder,
+                    corruptPpm,
+                    topology,
+                    regions,
+                    closeOvertakes,
+                    false);
+        }
         /** Creates a network in which all links are alike. */
         public Network(
                 Latency latency,
@@ -85,15 +114,20 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
 
         /** Returns a copy with other links between the nodes. */
         public Network with(Topology links, Regions places) {
-            return with(links, places, closeOvertakes);
+            return with(links, places, closeOvertakes, announcesConnections);
         }
 
         /** Returns a copy in which closed connections are reported as up to version 0.2, or after all messages. */
         public Network withCloseOvertaking(boolean overtakes) {
-            return with(topology, regions, overtakes);
+            return with(topology, regions, overtakes, announcesConnections);
         }
 
-        private Network with(Topology links, Regions places, boolean overtakes) {
+        /** Returns a copy in which a large textbook ring gets an event for each connection at its start, or none. */
+        public Network withAnnouncedConnections(boolean announces) {
+            return with(topology, regions, closeOvertakes, announces);
+        }
+
+        private Network with(Topology links, Regions places, boolean overtakes, boolean announces) {
             return new Network(
                     latency,
                     lossPpm,
@@ -104,7 +138,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
                     corruptPpm,
                     links,
                     places,
-                    overtakes);
+                    overtakes,
+                    announces);
         }
 
         /** Returns the latencies of all links. */

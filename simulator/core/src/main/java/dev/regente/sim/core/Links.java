@@ -250,6 +250,14 @@ final class Links {
         }
     }
 
+    /** Opens a connection if it is possible, and tells neither end. */
+    void connectAtOnce(SimNode a, SimNode b) {
+        if (canConnect(a, b)) {
+            a.links.of(a, b).connectedTo = b.incarnation;
+            b.links.of(b, a).connectedTo = a.incarnation;
+        }
+    }
+
     private void scheduleHintUp(SimLink link, long atMost, long cause) {
         if (link.connectedTo != link.to.incarnation) {
             long delay = link.hints(choices).between(Math.min(MIN_HINT_NANOS, atMost), atMost);

@@ -42,8 +42,13 @@ final class Processes {
                 engine.dispatch(part, node, Occurrence.Kind.STARTED, event, node.disk.identity(), -1);
             }
         }
+        boolean startsConnected = engine.now == 0 && process == 1 && engine.program.startsConnected();
         for (SimNode peer : node.peers()) {
-            engine.links.reconnect(node, peer, engine.events - 1);
+            if (startsConnected) {
+                engine.links.connectAtOnce(node, peer);
+            } else {
+                engine.links.reconnect(node, peer, engine.events - 1);
+            }
         }
     }
 

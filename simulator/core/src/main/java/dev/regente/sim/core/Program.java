@@ -14,6 +14,9 @@ public interface Program {
     /** The most nodes that are all connected to each other by default. */
     int MESH = 1_000;
 
+    /** The largest textbook ring that gets an event for each connection at its start; n² events would be most of a larger run. */
+    int MOST_ANNOUNCED = 100;
+
     /**
      * Creates the kernels of one process. Called once for each start of a node, and returns new objects each time, so
      * that everything not on disk is lost. Messages of a part go to the part of the same name on the other node.
@@ -40,6 +43,11 @@ public interface Program {
      */
     default List<NodeId> connections(NodeId node, List<NodeId> all) {
         return all.size() <= MESH ? all : List.of();
+    }
+
+    /** Whether the connections between the first processes are open from the start, without an event for each. */
+    default boolean startsConnected() {
+        return false;
     }
 
     /** Whether this node has a disk that outlives its process. Otherwise each process has a new disk, with another identity. */

@@ -65,9 +65,13 @@ final class LibraryRun implements SystemRun {
     private Program withMajority(Set<Rule> rules) {
         ElectionProgram elections = new ElectionProgram(
                 node -> ElectionSystem.settings(scenario, node), rules, Nomination.named(cluster.algorithm()));
-        return safety == SafetyLevel.CLASSIC
-                ? new ClassicProgram(cluster, true, (node, first) -> classic(elections, node, first))
-                : elections;
+        if (safety != SafetyLevel.CLASSIC) {
+            return elections;
+        }
+        ClassicProgram.Maker kernels = (node, first) -> classic(elections, node, first);
+        return elections.nomination() == Nomination.RING
+                ? ClassicProgram.ofRing(scenario, true, kernels)
+                : new ClassicProgram(cluster, true, kernels);
     }
 
     private Program withRegister() {

@@ -2,6 +2,7 @@ package dev.regente.sim.run;
 
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Fingerprint;
+import dev.regente.sim.core.Program;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +18,8 @@ import java.util.zip.CRC32;
  *
  * <ul>
  *   <li>{@code regente-run 4}: the version of the format; up to 2, closed connections overtook messages, and up to 3, nominations
- *       were not staggered and the sales log resent after fixed times
+ *       were not staggered, the sales log resent after fixed times, and a large ring had an event for each
+ *       connection
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
  *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
@@ -162,7 +164,9 @@ public record RunFile(
 
     /** The oldest format that can hold this run, so that a file of an earlier release is written as it was read. */
     private int oldestFormat() {
-        if (scenario.cluster().staggers() || !scenario.cluster().fixedResend()) {
+        if (scenario.cluster().staggers()
+                || !scenario.cluster().fixedResend()
+                || (isLarge(scenario) && !scenario.network().announcesConnections())) {
             return 4;
         }
         if (!scenario.network().closeOvertakes()) {
@@ -171,11 +175,18 @@ public record RunFile(
         return program == null ? 1 : 2;
     }
 
+    private static boolean isLarge(Scenario scenario) {
+        return scenario.cluster().ids().size() > Program.MOST_ANNOUNCED;
+    }
+
     /** Sets the keys whose values an older format implies: to those values, or to their defaults, which a file leaves out. */
     private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
         Scenario result = format > 3
                 ? scenario
                 : scenario.with(scenario.cluster().withStagger(!implied).withFixedResend(implied));
+        if (format <= 3 && isLarge(scenario)) {
+            result = result.with(result.network().withAnnouncedConnections(implied), result.clocks(), result.storage());
+        }
         return format > 2
                 ? result
                 : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());

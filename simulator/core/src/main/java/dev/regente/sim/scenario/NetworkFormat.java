@@ -62,6 +62,7 @@ final class NetworkFormat {
                     v.next(),
                     v.next(),
                     new Regions(v.next(), v.next()),
+                    v.next(),
                     v.next()),
             List.of(
                     Key.of("latency", Forms.LATENCY, Network.CALM, Network::latency),
@@ -76,7 +77,8 @@ final class NetworkFormat {
                             "regions", REGIONS, List.of(), it -> it.regions().regions()),
                     Key.optional(
                             "between", BETWEEN, List.of(), it -> it.regions().latencies()),
-                    Key.optional("close-overtakes", Forms.YES_OR_NO, false, Network::closeOvertakes)));
+                    Key.optional("close-overtakes", Forms.YES_OR_NO, false, Network::closeOvertakes),
+                    Key.optional("announce-connections", Forms.YES_OR_NO, false, Network::announcesConnections)));
 
     private NetworkFormat() {}
 

@@ -37,6 +37,7 @@ class ReleasedFilesTest {
                 "0.5/bully-9.run",
                 "0.5/ring-5.run",
                 "0.5/ring-9.run",
+                "0.5/list-ring-101.run",
                 "0.5/textbook-tie.run"
             })
     void recordedRunIsReadCompletely(String name) throws IOException {

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class LargeRingTest {
+
     private static final int NODES = 50_000;
 
     @Test
@@ -35,5 +36,24 @@ class LargeRingTest {
         ScenarioRun.Outcome outcome = new ScenarioRun(scenario).run();
         assertThat(outcome.report()).containsEntry("finalLeader", 4096).containsEntry("idsCarried", 8_390_656L);
         assertThat(outcome.traffic().byType().get("ELECTION").sent()).isEqualTo(4096);
+    }
+
+    @Test
+    void ringWithFaultsHasNoEventForEachConnectionAndStillNoticesACrash() {
+        ScenarioRun.Outcome outcome = new ScenarioRun(ringWithCrash()).run();
+
+        assertThat(outcome.events()).isLessThan(10 * 300);
+        assertThat(outcome.report()).containsEntry("finalLeader", 299);
+        assertThat((double) outcome.report().get("agreedAtMillis"))
+                .as("no timeout was waited for")
+                .isLessThan(1_000);
+    }
+
+    private static Scenario ringWithCrash() {
+        return ScenarioYaml.read("ring", """
+        until: 20s
+        cluster: { algorithm: list-ring, nodes: 300, heartbeat: off, timeout: 5s, starters: [1] }
+        faults: [{ at: 100ms, crash: 300 }]
+        """);
     }
 }

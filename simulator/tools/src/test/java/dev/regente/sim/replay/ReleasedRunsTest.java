@@ -23,6 +23,7 @@ class ReleasedRunsTest {
                 "0.5/bully-9",
                 "0.5/ring-5",
                 "0.5/ring-9",
+                "0.5/list-ring-101",
                 "0.5/textbook-tie"
             })
     void recordedRunReplays(String name) throws IOException {
