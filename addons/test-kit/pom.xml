@@ -40,6 +40,19 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
+      <!-- Brings the JUnit Platform that fits the API above; otherwise Maven mixes it with the older one of jqwik. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-engine</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <!-- only for FaultScenarios and Observations.cover -->
+      <groupId>net.jqwik</groupId>
+      <artifactId>jqwik-api</artifactId>
+      <version>${jqwik.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <optional>true</optional>

@@ -31,7 +31,7 @@
         <groupId>com.github.siom79.japicmp</groupId>
         <artifactId>japicmp-maven-plugin</artifactId>
         <configuration>
-          <!-- all released types of the simulator are in this module now -->
+          <!-- these types were first released in the artifact "simulator" -->
           <oldVersion>
             <file>
               <path>${maven.multiModuleProjectDirectory}/release/baseline/simulator.jar</path>

@@ -489,6 +489,8 @@ class ArchitectureTest {
         noClasses()
                 .that(DescribedPredicate.describe(
                         "are not *Properties", type -> !outermost(type).endsWith("Properties")))
+                .and()
+                .resideOutsideOfPackage("..manual..") // a user's Surefire finds only classes named *Test
                 .should()
                 .dependOnClassesThat()
                 .haveNameMatching("net\\.jqwik\\.api\\.Property")

@@ -283,11 +283,10 @@ abstract class ManualExamples {
         }
     }
 
-    void system(Scenario scenario, Scenario base, List<Integer> numbers) throws Exception {
+    void system(Scenario scenario, Scenario base, long seed) throws Exception {
         GeneratedRun.check(new MySystem(), scenario);
         assertThat(new ScenarioRun(new MySystem(), scenario).twin()).isEmpty();
 
-        Scenario drawn =
-                FaultSchedules.draw(base, FaultSchedules.Limits.USUAL, 20_000_000_000L, Choices.ofInts(numbers));
+        Scenario drawn = FaultSchedules.draw(base, FaultSchedules.Limits.USUAL, 20_000_000_000L, Choices.seeded(seed));
     }
 }

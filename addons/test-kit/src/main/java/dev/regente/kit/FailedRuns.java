@@ -1,11 +1,13 @@
 package dev.regente.kit;
 
 import dev.regente.sim.files.RunFiles;
+import dev.regente.sim.jvm.HandlerWatch;
 import dev.regente.sim.replay.FailureText;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.view.ViewFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,10 +15,17 @@ import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Reports and repeats failed runs. */
 final class FailedRuns {
+    private static final Set<String> TEST_ANNOTATIONS =
+            Set.of("Property", "Example", "Test", "ParameterizedTest", "RepeatedTest");
+    private static final Set<String> PASSED_REPLAYS = ConcurrentHashMap.newKeySet();
+
     private FailedRuns() {}
 
     /**
@@ -30,11 +39,53 @@ final class FailedRuns {
             String place,
             String test,
             Function<Path, List<String>> commands) {
-        return new FailureText(run, outcome).write(place, file -> {
+        FailureText text = new FailureText(run, outcome).withPage(FailedRuns::writePage);
+        return (run.system() instanceof ServerSystem ? text.withDetailsInFile() : text).write(place, file -> {
             List<String> all = new ArrayList<>(commands.apply(file));
-            all.add("mvn test " + (test.isEmpty() ? "" : "-Dtest=" + test + " ") + "-Dregente.replay=" + file);
+            String selection = test.isEmpty()
+                    ? ""
+                    : (test.contains("$") ? LauncherCommand.quoted("-Dtest=" + test) : "-Dtest=" + test) + " ";
+            all.add("mvn test " + selection + LauncherCommand.quoted("-Dregente.replay=" + file));
             return all;
         });
+    }
+
+    /** Returns the error of a failed run of the test that calls this method. */
+    static AssertionError error(ScenarioRun run, ScenarioRun.Outcome outcome, String place) {
+        String test = callingTest();
+        return new AssertionError(HandlerWatch.get(() -> report(run, outcome, place, test, file -> List.of())));
+    }
+
+    /** Returns the test on the stack of this thread, as Surefire selects it; empty if there is none. */
+    private static String callingTest() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> frames.filter(FailedRuns::isTest).findFirst())
+                .map(frame -> frame.getClassName()
+                                .substring(frame.getClassName().lastIndexOf('.') + 1) + "#" + frame.getMethodName())
+                .orElse("");
+    }
+
+    private static boolean isTest(StackWalker.StackFrame frame) {
+        return Stream.of(frame.getDeclaringClass().getDeclaredMethods())
+                .filter(method -> method.getName().equals(frame.getMethodName()))
+                .flatMap(method -> Stream.of(method.getAnnotations()))
+                .anyMatch(annotation ->
+                        TEST_ANNOTATIONS.contains(annotation.annotationType().getSimpleName()));
+    }
+
+    private static void writePage(ScenarioRun run, RunFile recorded, Path file) throws IOException {
+        try (ViewFiles page = new ViewFiles(recorded.scenario(), file, null)) {
+            page.end(Replay.of(run, recorded, page.watchers()).outcome());
+        }
+    }
+
+    /** Repeats a saved run like {@link #replay}, unless it has passed in an earlier try of the property. */
+    static void replayOnce(ScenarioRun run, RunFile file) {
+        String key = callingTest() + " " + file.fingerprint();
+        if (!PASSED_REPLAYS.contains(key)) {
+            replay(run, file);
+            PASSED_REPLAYS.add(key);
+        }
     }
 
     /** Returns the launcher's command that replays the run, with the directory or jar of the kernel's class. */

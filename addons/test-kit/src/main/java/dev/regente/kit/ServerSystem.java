@@ -16,24 +16,28 @@ import dev.regente.sim.election.ElectionSystem;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Runs the library's election with its checks on every node, and a kernel of your own with it. */
 record ServerSystem(
-        Function<NodeId, ? extends Kernel<?>> server,
+        BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> server,
         Function<ElectionEvent, List<Ask>> fromElection,
         Function<Notice, List<ElectionRequest>> toElection,
         boolean asksFirst,
         Set<String> keptLast,
         List<Supplier<? extends Checker>> checks,
-        Consumer<Simulation> clients)
+        Consumer<Simulation> clients,
+        Operations operations)
         implements SystemUnderTest {
     @Override
     public String name() {
@@ -48,8 +52,9 @@ record ServerSystem(
     @Override
     public SystemRun open(Scenario scenario) {
         SystemRun election = new ElectionSystem().open(scenario);
-        Program program =
-                new Wired(asksFirst ? ((ElectionProgram) election.program()).withDraining() : election.program());
+        Program program = new Wired(
+                asksFirst ? ((ElectionProgram) election.program()).withDraining() : election.program(),
+                scenario.cluster().ids());
         List<Checker> checkers = new ArrayList<>(election.checkers());
         // keeps what the library promises its users: one holder for each token, an agreed leader in the end
         checkers.removeIf(checker -> !(checker instanceof ElectionChecks));
@@ -67,7 +72,35 @@ record ServerSystem(
 
             @Override
             public void workload(Simulation simulation) {
+                election.workload(simulation);
                 clients.accept(simulation);
+                operations.schedule(simulation, election);
+            }
+
+            /** A cluster that has grown from one voter promises less once that voter loses its disk. */
+            @Override
+            public Optional<Map<String, Set<Assumption>>> claims() {
+                return scenario.changesMembers() ? election.claims() : Optional.empty();
+            }
+
+            @Override
+            public boolean wasOnlyVoter(NodeId node) {
+                return election.wasOnlyVoter(node);
+            }
+
+            @Override
+            public boolean changesMembers() {
+                return election.changesMembers();
+            }
+
+            @Override
+            public List<NodeId> voters(World world) {
+                return election.voters(world);
+            }
+
+            @Override
+            public void changeMembers(Simulation simulation, List<NodeId> voters) {
+                election.changeMembers(simulation, voters);
             }
 
             @Override
@@ -85,15 +118,19 @@ record ServerSystem(
     /** Runs both kernels on each node, connected like an election and its attachment in production. */
     private final class Wired implements Program {
         private final Program election;
+        private final List<NodeId> nodes;
 
-        Wired(Program election) {
+        Wired(Program election, List<NodeId> nodes) {
             this.election = election;
+            this.nodes = nodes;
         }
 
         @Override
         public List<Part<?>> parts(NodeId node) {
             List<Part<?>> parts = new ArrayList<>(election.parts(node));
-            parts.add(new Part<>(SimulatedCluster.SERVER, server.apply(node)));
+            List<NodeId> peers =
+                    nodes.stream().filter(each -> !each.equals(node)).toList();
+            parts.add(new Part<>(SimulatedCluster.SERVER, server.apply(node, peers)));
             return parts;
         }
 

@@ -16,12 +16,18 @@ import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * A cluster of your own server in virtual time. Every node runs the library's election and your kernel, connected by
@@ -35,11 +41,12 @@ public final class SimulatedCluster {
     private static final long CALM = Duration.ofSeconds(15).toNanos();
 
     private final int nodes;
+    private final Optional<FaultScenario> generated;
     private String algorithm = "bully";
     private String safety = "leased";
     private Duration holdDown = Duration.ZERO;
     private boolean asksFirst;
-    private Function<NodeId, ? extends Kernel<?>> server;
+    private BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> server;
     private Function<ElectionEvent, List<Ask>> fromElection = event -> List.of();
     private Function<Notice, List<ElectionRequest>> toElection = notice -> List.of();
     private final Set<String> keptLast = new TreeSet<>();
@@ -47,23 +54,37 @@ public final class SimulatedCluster {
     private Consumer<Simulation> clients = simulation -> {};
     private FaultSchedules.Limits faults = FaultSchedules.Limits.USUAL;
 
-    private SimulatedCluster(int nodes) {
+    private SimulatedCluster(int nodes, Optional<FaultScenario> generated) {
         this.nodes = nodes;
+        this.generated = generated;
     }
 
     /** Creates a cluster of this many voters, with ids from 1. */
     public static SimulatedCluster of(int nodes) {
-        return new SimulatedCluster(nodes);
+        return new SimulatedCluster(nodes, Optional.empty());
+    }
+
+    /** Creates the cluster of a generated scenario, which decides its nodes, its election, its faults and its operations. */
+    public static SimulatedCluster of(FaultScenario scenario) {
+        return new SimulatedCluster(scenario.nodes().size(), Optional.of(scenario));
+    }
+
+    private void requireNotGenerated(String method, String instead) {
+        if (generated.isPresent()) {
+            throw new IllegalStateException(method + " does not apply to a generated scenario; use " + instead);
+        }
     }
 
     /** Sets the algorithm, {@code bully} or {@code ring}; {@code bully} by default. */
     public SimulatedCluster algorithm(String name) {
+        requireNotGenerated("algorithm", "FaultScenarios.algorithm");
         algorithm = name;
         return this;
     }
 
     /** Sets the level, {@code tokens} or {@code leased}; {@code leased} by default. */
     public SimulatedCluster safety(String level) {
+        requireNotGenerated("safety", "FaultScenarios.safety");
         safety = level;
         return this;
     }
@@ -73,6 +94,7 @@ public final class SimulatedCluster {
      * dev.regente.election.Preemption#afterStable}. By default the leadership stays where it is.
      */
     public SimulatedCluster afterStable(Duration stable) {
+        requireNotGenerated("afterStable", "FaultScenarios.set with the key cluster.preemption");
         holdDown = stable;
         return this;
     }
@@ -85,6 +107,11 @@ public final class SimulatedCluster {
 
     /** Sets the factory of your kernel, called at each start of a node: a crash loses all that is not on disk. */
     public SimulatedCluster server(Function<NodeId, ? extends Kernel<?>> kernel) {
+        return serverWithPeers((node, peers) -> kernel.apply(node));
+    }
+
+    /** Sets a factory that gets the node and all other nodes. With it, a failing run can be shrunk to fewer nodes. */
+    public SimulatedCluster serverWithPeers(BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> kernel) {
         server = kernel;
         return this;
     }
@@ -113,6 +140,21 @@ public final class SimulatedCluster {
         return this;
     }
 
+    /** Adds a condition on all notices of this type that any server has published in the run, oldest first. It is tested after each. */
+    public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
+        return check(() -> {
+            List<N> history = new ArrayList<>();
+            return (occurrence, world) -> occurrence.notices().stream()
+                    .filter(type::isInstance)
+                    .forEach(notice -> {
+                        history.add(type.cast(notice));
+                        if (!holds.test(Collections.unmodifiableList(history))) {
+                            world.violation(name, occurrence.node(), "after " + notice);
+                        }
+                    });
+        });
+    }
+
     /**
      * Sets the clients: the code schedules itself with {@code simulation.at(...)} and sends requests to your kernel
      * with {@code simulation.ask(node, SimulatedCluster.SERVER, ask)}.
@@ -124,6 +166,7 @@ public final class SimulatedCluster {
 
     /** Sets the limits of the random faults; see {@link FaultSchedules.Limits}. */
     public SimulatedCluster faults(FaultSchedules.Limits limits) {
+        requireNotGenerated("faults", "FaultScenarios.faults");
         faults = limits;
         return this;
     }
@@ -138,15 +181,49 @@ public final class SimulatedCluster {
      *     kernel; with {@code -Dregente.replay=FILE} only that run is repeated, and its trace printed
      */
     public void runs(int count) {
+        requireNotGenerated("runs", "run()");
+        runSeeds(LongStream.rangeClosed(1, count), seed -> "run " + seed + " of " + count);
+    }
+
+    /** Runs the cluster once, under the conditions and faults that {@link #runs} draws from this seed. */
+    public void run(long seed) {
+        requireNotGenerated("run(seed)", "run()");
+        runSeeds(LongStream.of(seed), each -> "seed " + each);
+    }
+
+    /**
+     * Runs the generated scenario, and returns what the run has gone through.
+     *
+     * @throws AssertionError as {@link #runs} does
+     */
+    public Observations run() {
+        return generated
+                .orElseThrow(() -> new IllegalStateException(
+                        "run() needs SimulatedCluster.of(scenario); use run(seed) or runs(count)"))
+                .check(this::system);
+    }
+
+    private ServerSystem system(Operations operations) {
         if (server == null) {
             throw new IllegalStateException("say what runs: server(MyKernel::new)");
         }
-        ServerSystem system = new ServerSystem(
-                server, fromElection, toElection, asksFirst, Set.copyOf(keptLast), List.copyOf(checks), clients);
+        return new ServerSystem(
+                server,
+                fromElection,
+                toElection,
+                asksFirst,
+                Set.copyOf(keptLast),
+                List.copyOf(checks),
+                clients,
+                operations);
+    }
+
+    private void runSeeds(LongStream seeds, LongFunction<String> place) {
+        ServerSystem system = system(Operations.NONE);
         RunFile recorded = FailedRuns.requested();
         if (recorded != null) {
             if (recorded.scenario().system().equals(system.name())) {
-                FailedRuns.replay(new ScenarioRun(system, recorded.scenario()), recorded);
+                FailedRuns.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
             }
             return;
         }
@@ -155,15 +232,13 @@ public final class SimulatedCluster {
             cluster = cluster.withPreemption("after-stable", holdDown.toNanos());
         }
         Scenario base = Scenario.of("simulated-cluster", system.name()).with(cluster);
-        for (long seed = 1; seed <= count; seed++) {
+        seeds.forEach(seed -> {
             Scenario drawn = FaultSchedules.draw(base.withSeed(seed), faults, CALM, Choices.seeded(seed));
             ScenarioRun run = new ScenarioRun(system, drawn);
             ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
             if (!outcome.held()) {
-                String place = "run " + seed + " of " + count;
-                throw new AssertionError(
-                        HandlerWatch.get(() -> FailedRuns.report(run, outcome, place, "", file -> List.of())));
+                throw FailedRuns.error(run, outcome, place.apply(seed));
             }
-        }
+        });
     }
 }

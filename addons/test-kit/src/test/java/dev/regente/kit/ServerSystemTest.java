@@ -28,7 +28,7 @@ class ServerSystemTest {
 
     private Program program() {
         ServerSystem system = new ServerSystem(
-                node -> new TicketKernel(true),
+                (node, peers) -> new TicketKernel(true),
                 event -> {
                     events.add(event);
                     return List.of();
@@ -37,7 +37,8 @@ class ServerSystemTest {
                 false,
                 Set.of(),
                 List.of(),
-                simulation -> {});
+                simulation -> {},
+                Operations.NONE);
         return system.open(Scenario.of("simulated-cluster", system.name())).program();
     }
 

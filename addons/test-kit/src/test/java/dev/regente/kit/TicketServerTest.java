@@ -61,13 +61,19 @@ class TicketServerTest {
         long before = HANDED.get();
         cluster(true).runs(10);
         cluster(true).safety("tokens").runs(10);
+        cluster(true).run(4_711);
         assertThat(HANDED.get() - before).isGreaterThan(2_000);
     }
 
     @Test
     void duplicateNumbersAreFoundAndTheirRunCanBeReplayed() {
         String message = failure(() -> cluster(false).runs(10));
-        assertThat(message).contains("no-number-twice at ", "mvn test -Dregente.replay=", "how it ended:");
+        assertThat(message)
+                .contains(
+                        "no-number-twice at ",
+                        "mvn test -Dtest=TicketServerTest#duplicateNumbersAreFoundAndTheirRunCanBeReplayed -Dregente.replay=",
+                        "what happened:",
+                        "makes known Handed");
         System.setProperty("regente.replay", message.replaceAll("(?s).*-Dregente\\.replay=(\\S+).*", "$1"));
         try {
             assertThat(failure(() -> cluster(false).runs(10))).startsWith("no-number-twice at ");

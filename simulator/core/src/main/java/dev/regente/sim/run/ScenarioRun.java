@@ -131,6 +131,17 @@ public final class ScenarioRun {
         return run(new PreparedRun(choices, true), moves, more, Long.MAX_VALUE);
     }
 
+    /**
+     * Runs with the scenario's seed and without a fingerprint, and lets the caller add checkers and faults. To record the run,
+     * repeat it with these faults in its scenario.
+     */
+    public Outcome runLive(Consumer<LiveFaults> setUp) {
+        PreparedRun run = new PreparedRun(Choices.unrecorded(scenario.seed()), false);
+        setUp.accept(
+                new LiveFaults(run.simulation, () -> run.systemRun.leader(run.simulation), run.scheduledFaults::add));
+        return run(run, List.of(), List.of(), Long.MAX_VALUE);
+    }
+
     /** Runs without a fingerprint, which takes most of the time in a browser: it is null in the result. */
     public Outcome runUnhashed(Choices choices, List<Move> moves) {
         return run(new PreparedRun(choices, false), moves, List.of(), Long.MAX_VALUE);

@@ -116,6 +116,12 @@ final class ScheduledFaults implements Checker {
         }
     }
 
+    /** Schedules one more fault while the run goes on. */
+    void add(Fault fault) {
+        noteFaultEnd(fault.endNanos());
+        simulation.at(fault.atNanos(), s -> apply(fault, fault, simulation.choices().stream("fault/live")));
+    }
+
     /** Applies a fault, and notes it if it hits nobody. A restart of all nodes may find them running. */
     private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
         String why = effects.apply(fault, choices);

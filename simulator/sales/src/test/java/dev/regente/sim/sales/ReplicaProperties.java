@@ -2,19 +2,17 @@ package dev.regente.sim.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sim.core.Choices;
+import dev.regente.kit.FaultScenario;
+import dev.regente.kit.Observation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
-import dev.regente.sim.scenario.FaultSchedules;
-import dev.regente.sim.scenario.Scenario;
-import java.util.List;
+import java.time.Duration;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.constraints.Size;
 
 /**
  * Under an election that promises only one holder per token: {@link ReplicaChecker}'s promises hold at every moment, and
@@ -22,21 +20,26 @@ import net.jqwik.api.constraints.Size;
  * AbstractElection#CALM_NANOS}.
  */
 class ReplicaProperties {
-    private static final FaultSchedules.Limits FAULTS = new FaultSchedules.Limits(8, 5_000_000_000L, false, true);
-
     @Property(tries = 20, shrinking = ShrinkingMode.OFF)
     void acknowledgedEntriesAreNotLostInStorms(
             @ForAll("storms") String storm, @ForAll("sizes") int nodes, @ForAll long seed) {
         GeneratedRun.check(new ReplicaSystem(), SalesScenarios.replicas(storm, nodes, seed));
     }
 
-    @Property(tries = 20, shrinking = ShrinkingMode.OFF)
-    void acknowledgedEntriesAreNotLostUnderRandomFaults(
-            @ForAll("sizes") int nodes, @ForAll long seed, @ForAll @Size(max = 60) List<Integer> schedule) {
-        Scenario scenario = SalesScenarios.replicas("mixed", nodes, seed);
-        GeneratedRun.check(
-                new ReplicaSystem(),
-                scenario.withFaults(FaultSchedules.draw(scenario.cluster().ids(), FAULTS, Choices.ofInts(schedule))));
+    @Property(tries = 20, seed = "1")
+    void acknowledgedEntriesAreNotLostUnderRandomFaults(@ForAll("scenarios") FaultScenario scenario) {
+        scenario.check()
+                .cover(Observation.FAULT, 80)
+                .cover(Observation.LONG_PARTITION, 40)
+                .cover(Observation.CRASH_DURING_WRITE, 20);
+    }
+
+    @Provide
+    Arbitrary<FaultScenario> scenarios() {
+        long until = SalesScenarios.replicas("mixed", 3, 1).untilNanos();
+        return SalesScenarios.generated("replicas")
+                .lasting(Duration.ofSeconds(5))
+                .set("workload.app=mixed", "until=" + until + "ns");
     }
 
     @Property(tries = 2, shrinking = ShrinkingMode.OFF)

@@ -2,18 +2,17 @@ package dev.regente.sim.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.kit.FaultScenario;
+import dev.regente.kit.Observation;
 import dev.regente.sim.core.Choices;
-import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
-import java.util.List;
-import net.jqwik.api.Arbitraries;
+import java.time.Duration;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
-import net.jqwik.api.constraints.Size;
 
 /**
  * Whole sales nodes under drawn faults: no acknowledged sale is lost or doubled, and within {@link
@@ -21,10 +20,13 @@ import net.jqwik.api.constraints.Size;
  */
 class SalesNodeProperties {
 
-    @Property(tries = 15, shrinking = ShrinkingMode.OFF)
-    void noAcknowledgedSaleIsLostAndSalesResumeAfterFaults(
-            @ForAll("sizes") int nodes, @ForAll long seed, @ForAll @Size(max = 80) List<Integer> schedule) {
-        GeneratedRun.check(new SalesNodeSystem(), SalesScenarios.nodes(nodes, seed, Choices.ofInts(schedule)));
+    @Property(tries = 20, seed = "1")
+    void noAcknowledgedSaleIsLostAndSalesResumeAfterFaults(@ForAll("scenarios") FaultScenario scenario) {
+        scenario.check()
+                .cover(Observation.FAULT, 80)
+                .cover(Observation.LONG_PARTITION, 50)
+                .cover(Observation.LEADER_CRASH, 40)
+                .cover(Observation.LEADER_CHANGE, 50);
     }
 
     @Property(tries = 1, shrinking = ShrinkingMode.OFF)
@@ -34,7 +36,10 @@ class SalesNodeProperties {
     }
 
     @Provide
-    Arbitrary<Integer> sizes() {
-        return Arbitraries.of(3, 5);
+    Arbitrary<FaultScenario> scenarios() {
+        Duration busy = Duration.ofSeconds(10);
+        return SalesScenarios.generated("sales-nodes")
+                .lasting(busy)
+                .set("until=" + (busy.toNanos() + SalesNodes.CALM_NANOS) + "ns");
     }
 }

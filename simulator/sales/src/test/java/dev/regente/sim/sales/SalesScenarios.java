@@ -1,6 +1,8 @@
 package dev.regente.sim.sales;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.kit.FaultKind;
+import dev.regente.kit.FaultScenarios;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Conditions;
 import dev.regente.sim.core.Latency;
@@ -8,6 +10,7 @@ import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.FaultSchedules;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.Target;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +21,23 @@ final class SalesScenarios {
     private static final FaultSchedules.Limits FAULTS = new FaultSchedules.Limits(10, 15_000_000_000L, false, true);
 
     private SalesScenarios() {}
+
+    /** Returns the test kit's scenarios for this system, with the times that its election has. */
+    static FaultScenarios generated(String system) {
+        return FaultScenarios.ofNodes(3, 5)
+                .safety("tokens")
+                .times(Duration.ofMillis(100), Duration.ofMillis(500), Duration.ofMillis(500))
+                .faults(
+                        FaultKind.CRASH,
+                        FaultKind.PAUSE,
+                        FaultKind.PARTITION,
+                        FaultKind.ONE_WAY_CUT,
+                        FaultKind.SLOW_LINK,
+                        FaultKind.SLOW_DISK,
+                        FaultKind.FAILING_DISK,
+                        FaultKind.UNRELIABLE_NETWORK)
+                .set("system=" + system);
+    }
 
     /** Replicas in this storm, with its own network. */
     static Scenario replicas(String storm, int nodes, long seed) {

@@ -1,5 +1,6 @@
 package dev.regente.sim.replay;
 
+import dev.regente.sim.causality.Outline;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.run.RunFile;
@@ -7,18 +8,22 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Units;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
- * The message of a failing test: the violation, the commands that replay the run, the smallest run with the same
- * violation, what led to it there, and the last events of the run. Saves both runs as files. The system property {@code
- * regente.shrink} limits the time for shrinking; the default is ten seconds. All failures of one JVM together get six
- * times as long, because a tool that shrinks by itself makes a test fail again and again.
+ * The message of a failing test: the violation, the faults and an outline of the smallest run with the same violation, the commands
+ * that replay both runs, and the details of the election. Saves both runs as files. The system property {@code regente.shrink} limits
+ * the time for shrinking; the default is ten seconds. All failures of one JVM together get six times as long, because a tool that
+ * shrinks by itself makes a test fail again and again.
  */
 public final class FailureText {
+
     private static final int MAX_TRACE_LINES = 30;
     private static final int MAX_HISTORY_LINES = 50;
     private static final int FAILURES_TO_SHRINK = 6;
@@ -27,6 +32,14 @@ public final class FailureText {
     private final ScenarioRun run;
     private final ScenarioRun.Outcome outcome;
     private final Path path;
+    private Optional<Page> page = Optional.empty();
+    private boolean detailsInFile;
+
+    /** Writes a page that shows a run. */
+    public interface Page {
+        /** Replays the recorded run into this file. */
+        void write(ScenarioRun run, RunFile recorded, Path file) throws IOException;
+    }
 
     /** Creates the message for an outcome that did not hold. */
     public FailureText(ScenarioRun run, ScenarioRun.Outcome outcome) {
@@ -36,6 +49,18 @@ public final class FailureText {
                 GeneratedRun.FAILURES.resolve(GeneratedRun.fileName(outcome)).toAbsolutePath();
     }
 
+    /** Also writes a page of the smallest run. */
+    public FailureText withPage(Page writer) {
+        page = Optional.of(writer);
+        return this;
+    }
+
+    /** Moves the details of the election from the message to a file, for a test of an application. */
+    public FailureText withDetailsInFile() {
+        detailsInFile = true;
+        return this;
+    }
+
     /**
      * Saves the runs and returns the message.
      *
@@ -43,62 +68,99 @@ public final class FailureText {
      * @param replay returns the commands that replay a file
      */
     public String write(String place, Function<Path, List<String>> replay) {
-        RunFile file = RunFile.of(run, outcome);
-        save(file, path);
-        Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
-        Replay.Result again = Replay.of(run, file, tail);
-        StringBuilder text = new StringBuilder(file.violation());
-        text.append(place.isEmpty() ? "" : "\n(" + place + ", " + outcome.events() + " events)");
-        replay.apply(path).forEach(command -> text.append("\nreplay it: ").append(command));
-        again.differences().forEach(each -> text.append("\nNOT DETERMINISTIC: ").append(each));
-        if (again.differences().isEmpty()) {
-            appendShrunk(file, replay, text);
+        try {
+            return String.join("\n", lines(place, replay)) + "\n";
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot keep the failing run as " + path, e);
         }
-        text.append("\nhow it ended:");
-        tail.lines().forEach(line -> text.append('\n').append(line));
-        return text.append('\n').toString();
     }
 
-    private void appendShrunk(RunFile file, Function<Path, List<String>> replay, StringBuilder text) {
+    private List<String> lines(String place, Function<Path, List<String>> replay) throws IOException {
+        RunFile file = RunFile.of(run, outcome);
+        RunFiles.save(file, path);
+        Trace.Tail tail = new Trace.Tail(MAX_TRACE_LINES);
+        List<String> differences = Replay.of(run, file, tail).differences();
+        List<String> lines = new ArrayList<>(List.of(file.violation()));
+        if (!place.isEmpty()) {
+            lines.add("(" + place + ", " + outcome.events() + " events)");
+        }
+        differences.forEach(each -> lines.add("NOT DETERMINISTIC: " + each));
+        Optional<Shrinker.Result> shrunk = differences.isEmpty() ? shrink(file, lines) : Optional.empty();
+        Optional<Shrinker.Result> smaller =
+                shrunk.filter(result -> result.after().compareTo(result.before()) < 0);
+        smaller.ifPresent(result -> lines.add("shrunk" + (result.complete() ? "" : " so far") + ": "
+                + result.after().brief()));
+        show(smaller.map(Shrinker.Result::shrunk).orElse(file), lines);
+        replay.apply(path).forEach(command -> lines.add("replay it: " + command));
+        if (smaller.isPresent()) {
+            RunFiles.save(smaller.get().shrunk(), sibling("-shrunk.run"));
+            replay.apply(sibling("-shrunk.run")).forEach(command -> lines.add("replay the shrunk one: " + command));
+        }
+        List<String> details = new ArrayList<>(shrunk.map(this::history).orElse(List.of()));
+        details.add("how it ended:");
+        details.addAll(tail.lines());
+        if (detailsInFile) {
+            lines.add("the steps of the election: " + Files.write(sibling(".txt"), details));
+        } else {
+            lines.addAll(details);
+        }
+        return lines;
+    }
+
+    private Optional<Shrinker.Result> shrink(RunFile file, List<String> lines) {
         long most = Units.nanos(System.getProperty("regente.shrink", "10s"));
         long budget = Math.min(most, FAILURES_TO_SHRINK * most - SPENT_NANOS.get());
         if (budget <= 0) {
-            return;
+            return Optional.empty();
         }
         long begun = System.nanoTime();
         try {
-            Shrinker.Result result = new Shrinker(run.system(), file)
+            return Optional.of(new Shrinker(run.system(), file)
                     .continueWhile(() -> System.nanoTime() - begun < budget)
-                    .shrink();
-            if (result.after().compareTo(result.before()) < 0) {
-                String name = path.getFileName().toString().replaceAll("\\.run$", "-shrunk.run");
-                Path smaller = path.resolveSibling(name);
-                save(result.shrunk(), smaller);
-                text.append("\nshrunk")
-                        .append(result.complete() ? "" : " so far")
-                        .append(": ");
-                text.append(result.after());
-                replay.apply(smaller).forEach(command -> text.append("\nreplay the shrunk one: ")
-                        .append(command));
-            }
-            text.append("\nwhat led to it:");
-            List<String> history = CausalHistory.of(run.system(), result.shrunk(), result.property());
-            int left = Math.max(0, history.size() - MAX_HISTORY_LINES);
-            text.append(left == 0 ? "" : "\n      (" + left + " lines before this)");
-            history.subList(left, history.size())
-                    .forEach(line -> text.append('\n').append(line));
+                    .shrink());
         } catch (IllegalArgumentException e) {
-            text.append("\nnot shrunk: ").append(e.getMessage());
+            lines.add("not shrunk: " + e.getMessage());
+            return Optional.empty();
         } finally {
             SPENT_NANOS.addAndGet(System.nanoTime() - begun);
         }
     }
 
-    private static void save(RunFile file, Path path) {
-        try {
-            RunFiles.save(file, path);
-        } catch (IOException e) {
-            throw new UncheckedIOException("cannot keep the failing run as " + path, e);
+    /** Adds the faults and the outline of a run, and writes its page. */
+    private void show(RunFile file, List<String> lines) throws IOException {
+        ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
+        Outline outline = new Outline();
+        ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();
+        List<String> faults = file.scenario().faults().stream()
+                .filter(fault -> fault.atNanos() <= again.virtualNanos())
+                .map(fault -> "  - " + fault.text())
+                .toList();
+        lines.add(faults.isEmpty() ? "faults: none" : "faults:");
+        lines.addAll(faults.subList(Math.max(0, faults.size() - Outline.MOST_STEPS), faults.size()));
+        if (faults.size() > Outline.MOST_STEPS) {
+            lines.add("  (and " + (faults.size() - Outline.MOST_STEPS) + " earlier ones)");
         }
+        lines.add("what happened:");
+        lines.addAll(outline.lines());
+        lines.add("      Broken: " + again.firstFailure());
+        if (page.isPresent()) {
+            page.get().write(shown, file, sibling(".html"));
+            lines.add("view it: " + sibling(".html").toUri());
+        }
+    }
+
+    private List<String> history(Shrinker.Result result) {
+        List<String> history = CausalHistory.of(run.system(), result.shrunk(), result.property());
+        int left = Math.max(0, history.size() - MAX_HISTORY_LINES);
+        List<String> lines = new ArrayList<>(List.of("what led to it:"));
+        if (left > 0) {
+            lines.add("      (" + left + " lines before this)");
+        }
+        lines.addAll(history.subList(left, history.size()));
+        return lines;
+    }
+
+    private Path sibling(String ending) {
+        return path.resolveSibling(path.getFileName().toString().replaceAll("\\.run$", ending));
     }
 }

@@ -31,6 +31,11 @@ public final class LauncherCommand {
                 words);
     }
 
+    /** Quotes one word of a command for the shells of this operating system, if it needs that. */
+    public static String quoted(String word) {
+        return quoted(File.separatorChar == '\\', word);
+    }
+
     /** Returns {@code near} if the launcher is in the working directory, or unknown as in tests; else its path. */
     private static String launcher(String file, String near) {
         return file == null || Path.of("").toAbsolutePath().equals(Path.of(file).getParent()) ? near : file;

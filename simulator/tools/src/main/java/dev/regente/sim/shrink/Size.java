@@ -49,6 +49,11 @@ public record Size(int nodes, int faults, int settings, int steps, int unusual, 
                 untilNanos / 1e9);
     }
 
+    /** Returns only the nodes and the faults. */
+    public String brief() {
+        return count(nodes, "node") + ", " + count(faults % BY_CHANCE + faults / BY_CHANCE, "fault");
+    }
+
     private static String count(int number, String what) {
         return number + " " + what + (number == 1 ? "" : "s");
     }

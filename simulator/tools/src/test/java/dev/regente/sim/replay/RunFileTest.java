@@ -168,8 +168,11 @@ class RunFileTest {
                 .extracting(Throwable::getMessage, org.assertj.core.api.InstanceOfAssertFactories.STRING)
                 .doesNotContain("NOT DETERMINISTIC")
                 .satisfies(message -> {
-                    String path =
-                            message.lines().skip(1).findFirst().orElseThrow().substring(32);
+                    String path = message.lines()
+                            .filter(line -> line.startsWith("replay it: "))
+                            .findFirst()
+                            .orElseThrow()
+                            .substring(32);
                     assertThat(Path.of(path)).isRegularFile();
                     Files.delete(Path.of(path));
                 });

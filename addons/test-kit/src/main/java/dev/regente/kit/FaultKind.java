@@ -1,0 +1,31 @@
+package dev.regente.kit;
+
+/** A kind of fault that {@link FaultScenarios} can draw. */
+public enum FaultKind {
+    /** A process crashes, loses its unsynced writes and restarts, often within milliseconds. Rarely all do. */
+    CRASH,
+    /** A process stands still, as in a long garbage collection. */
+    PAUSE,
+    /** The nodes split into two groups, or lose single links in both directions. */
+    PARTITION,
+    /** A node can only send, or only receive, on one link or on all. */
+    ONE_WAY_CUT,
+    /** The messages of some links arrive late. */
+    SLOW_LINK,
+    /** During the whole run, single messages are lost, repeated, reordered or seconds late. */
+    UNRELIABLE_NETWORK,
+    /** The writes of a node take up to a timeout longer. */
+    SLOW_DISK,
+    /** During the whole run, the clocks drift almost as much as the library tolerates. */
+    CLOCK_DRIFT,
+    /** An operator asks the library to transfer the leadership, to step down, or to skip terms. */
+    LEADERSHIP_TRANSFER,
+    /** The writes of a node fail until it restarts. Not drawn by default. */
+    FAILING_DISK,
+    /** One node, always the same in a run, restarts with an empty disk. Not drawn by default. */
+    LOST_DISK,
+    /** One node, always the same in a run, restarts with an older copy of its disk. Not drawn by default. */
+    RESTORED_DISK,
+    /** An operator adds and removes voters. Not drawn by default; needs a majority of voters, and three nodes or more. */
+    MEMBER_CHANGE
+}

@@ -1,0 +1,163 @@
+package dev.regente.kit;
+
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.sim.scenario.ScenarioSetting;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.arbitraries.ArbitraryDecorator;
+
+/**
+ * Generates scenarios for jqwik properties: a cluster, its network, clocks and disks, and faults that are aimed at the leader, at
+ * elections, at unfinished writes and at the ends of leases. Each scenario ends with a time without faults. Run one with {@link
+ * SimulatedCluster#of(FaultScenario)} or {@link FaultScenario#check()}.
+ *
+ * <p>Immutable: each setting returns a copy. jqwik does not shrink the scenarios, because the simulator shrinks a failing run itself.
+ * This class needs jqwik on the class path.
+ */
+public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
+
+    private static final Duration SHORTEST = Duration.ofSeconds(1);
+    private static final Duration LONGEST = Duration.ofHours(1);
+    private static final int MOST_NODES = 64;
+    private static final int OPERATION_SIZE = 1_000;
+
+    private final List<Integer> sizes;
+    private final List<String> algorithms;
+    private final List<String> levels;
+    private final Set<FaultKind> kinds;
+    private final Duration duration;
+    private final List<ScenarioSetting> settings;
+    private final Operations.Source operations;
+
+    private FaultScenarios(
+            List<Integer> sizes,
+            List<String> algorithms,
+            List<String> levels,
+            Set<FaultKind> kinds,
+            Duration duration,
+            List<ScenarioSetting> settings,
+            Operations.Source operations) {
+        this.sizes = sizes;
+        this.algorithms = algorithms;
+        this.levels = levels;
+        this.kinds = kinds;
+        this.duration = duration;
+        this.settings = settings;
+        this.operations = operations;
+    }
+
+    /** Returns scenarios of Bully at the level {@code leased}, with ten seconds of the usual faults, on one of these numbers of nodes. */
+    public static FaultScenarios ofNodes(int count, int... otherCounts) {
+        List<Integer> sizes = IntStream.concat(IntStream.of(count), IntStream.of(otherCounts))
+                .boxed()
+                .toList();
+        if (sizes.stream().anyMatch(size -> size < 1 || size > MOST_NODES)) {
+            throw new IllegalArgumentException("a cluster has 1 to " + MOST_NODES + " nodes, not " + sizes);
+        }
+        Set<FaultKind> usual = EnumSet.range(FaultKind.CRASH, FaultKind.LEADERSHIP_TRANSFER);
+        return new FaultScenarios(
+                sizes,
+                List.of("bully"),
+                List.of("leased"),
+                usual,
+                Duration.ofSeconds(10),
+                List.of(),
+                Operations.Source.NONE);
+    }
+
+    /** Draws one of these algorithms, as a scenario file names them: {@code bully}, {@code ring}, {@code raft-like} and so on. */
+    public FaultScenarios algorithm(String name, String... others) {
+        return new FaultScenarios(sizes, listOf(name, others), levels, kinds, duration, settings, operations);
+    }
+
+    /** Runs your own election algorithm. Nothing is claimed for it, so say what must hold with {@link #always} or {@link #eventually}. */
+    public FaultScenarios kernel(Class<? extends Kernel<?>> type) {
+        return algorithm("class:" + type.getName());
+    }
+
+    /** Draws one of these levels: {@code classic}, {@code tokens} or {@code leased}. */
+    public FaultScenarios safety(String level, String... others) {
+        return new FaultScenarios(sizes, algorithms, listOf(level, others), kinds, duration, settings, operations);
+    }
+
+    /** Draws only these kinds of fault. Each scenario leaves out some of them, because a few kinds find bugs that all together hide. */
+    public FaultScenarios faults(FaultKind... only) {
+        if (only.length == 0) {
+            throw new IllegalArgumentException("name at least one kind of fault");
+        }
+        return new FaultScenarios(
+                sizes, algorithms, levels, EnumSet.copyOf(List.of(only)), duration, settings, operations);
+    }
+
+    /** Sets the virtual time within which faults begin and end, from a second to an hour. */
+    public FaultScenarios lasting(Duration time) {
+        if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
+            throw new IllegalArgumentException("faults last from a second to an hour, not " + time);
+        }
+        return new FaultScenarios(sizes, algorithms, levels, kinds, time, settings, operations);
+    }
+
+    /** Fixes the times of the election, which are otherwise drawn: timeouts from 200 to 500 ms, and leases from 500 ms to 2.5 s. */
+    public FaultScenarios times(Duration heartbeat, Duration timeout, Duration lease) {
+        return set(
+                "cluster.heartbeat=" + heartbeat.toNanos() + "ns",
+                "cluster.timeout=" + timeout.toNanos() + "ns",
+                "cluster.lease=" + lease.toNanos() + "ns");
+    }
+
+    /** Requires properties of the scenario format after every event, such as {@code not two-self-styled-leaders}. */
+    public FaultScenarios always(String property, String... others) {
+        return set("expect.always=" + listOf(property, others));
+    }
+
+    /** Requires a property of the scenario format, such as {@code agreed-leader}, within this time after the last fault. */
+    public FaultScenarios eventually(String property, Duration within) {
+        return set("expect.eventually={ " + property + ": " + within.toNanos() + "ns }");
+    }
+
+    /** Fixes keys of the scenario, as {@code sim run --set} does: {@code network.latency=20ms}. */
+    public FaultScenarios set(String... keysAndValues) {
+        List<ScenarioSetting> all = Stream.concat(
+                        settings.stream(), Stream.of(keysAndValues).map(ScenarioSetting::parse))
+                .toList();
+        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, all, operations);
+    }
+
+    /**
+     * Adds clients that send these operations to the servers of a {@link SimulatedCluster}, until the run ends. Half of them go to
+     * the leader, the others to any node. Shrinking removes the operations that a failure does not need.
+     *
+     * @param interval the mean time between two operations, at least a millisecond
+     */
+    public FaultScenarios operations(Arbitrary<? extends Ask> operation, Duration interval) {
+        if (interval.toMillis() < 1) {
+            throw new IllegalArgumentException("the interval of operations is at least a millisecond, not " + interval);
+        }
+        Operations.Source source = new Operations.Source(
+                interval.toNanos(),
+                random -> operation.generator(OPERATION_SIZE).next(random).value());
+        return new FaultScenarios(sizes, algorithms, levels, kinds, duration, settings, source);
+    }
+
+    /** Returns the scenario of this seed. The same settings, seed and version of Regente give the same scenario. */
+    public FaultScenario draw(long seed) {
+        ScenarioDraw draw = new ScenarioDraw(seed, kinds, duration.toNanos());
+        return draw.scenario(draw.oneOf(sizes), draw.oneOf(algorithms), draw.oneOf(levels), settings, operations);
+    }
+
+    @Override
+    protected Arbitrary<FaultScenario> arbitrary() {
+        return Arbitraries.randomValue(random -> draw(random.nextInt(Integer.MAX_VALUE)));
+    }
+
+    private static List<String> listOf(String first, String... others) {
+        return Stream.concat(Stream.of(first), Stream.of(others)).toList();
+    }
+}

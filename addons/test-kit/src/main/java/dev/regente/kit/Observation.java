@@ -1,0 +1,19 @@
+package dev.regente.kit;
+
+/** Something that a run has really gone through, as opposed to a fault that was planned and hit nothing. */
+public enum Observation {
+    /** A process crashed or was paused, a link was cut, or a disk was slow, failed or was replaced. */
+    FAULT,
+    /** A link was cut in both directions for longer than the timeout. */
+    LONG_PARTITION,
+    /** The leader crashed. */
+    LEADER_CRASH,
+    /** Another node became the leader. */
+    LEADER_CHANGE,
+    /** A node crashed while one of its writes was not durable yet. */
+    CRASH_DURING_WRITE,
+    /** A fault began while nobody led. */
+    FAULT_DURING_ELECTION,
+    /** The application published a notice under a second leader. */
+    RESULT_AFTER_FAILOVER
+}

@@ -1,0 +1,44 @@
+package dev.regente.kit;
+
+import java.util.Set;
+import net.jqwik.api.statistics.Statistics;
+
+/** What a run has gone through. A property uses it to prove that its tries reach the situations that it is about. Immutable. */
+public final class Observations {
+
+    /** The result of a try that only repeated a recorded run, and so counts for no statistics. */
+    static final Observations OF_REPLAY = new Observations(Set.of(), false);
+
+    private final Set<Observation> seen;
+    private final boolean counts;
+
+    Observations(Set<Observation> seen, boolean counts) {
+        this.seen = Set.copyOf(seen);
+        this.counts = counts;
+    }
+
+    /** Returns whether this happened in the run. */
+    public boolean has(Observation observation) {
+        return seen.contains(observation);
+    }
+
+    /**
+     * Adds the run to jqwik's statistics, and makes the property fail after its last try unless at least this percentage of the tries
+     * had the observation. Call it in every try of a {@code @Property}.
+     */
+    public Observations cover(Observation observation, double percent) {
+        if (!(percent >= 0 && percent <= 100)) {
+            throw new IllegalArgumentException("a percentage is from 0 to 100, not " + percent);
+        }
+        if (counts) {
+            Statistics.label(observation.name()).collect(has(observation)).coverage(coverage -> coverage.check(true)
+                    .percentage(share -> share >= percent));
+        }
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return seen.stream().sorted().toList().toString();
+    }
+}

@@ -1,0 +1,174 @@
+package dev.regente.kit;
+
+import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Conditions;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.election.ElectionSystem;
+import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.scenario.Target;
+import dev.regente.sim.scenario.Units;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** Draws what a scenario has before it runs: its kinds of fault, the times of its election, and its network, clocks and disks. */
+final class ScenarioDraw {
+
+    private static final long MS = 1_000_000;
+    private static final long SECOND = 1_000 * MS;
+    private static final int FEW_KINDS = 5;
+
+    /** Just below the 1 % that the library tolerates by default. */
+    private static final long DRIFT_PPB = 9_900_000;
+
+    private static final Set<FaultKind> CONDITIONS =
+            EnumSet.of(FaultKind.UNRELIABLE_NETWORK, FaultKind.CLOCK_DRIFT, FaultKind.LEADERSHIP_TRANSFER);
+
+    /** After such a fault the simulator checks less, or the cluster is never at rest. */
+    private static final Set<FaultKind> HIDE_LIVENESS = EnumSet.of(
+            FaultKind.SLOW_LINK,
+            FaultKind.LEADERSHIP_TRANSFER,
+            FaultKind.LOST_DISK,
+            FaultKind.RESTORED_DISK,
+            FaultKind.MEMBER_CHANGE);
+
+    private final long seed;
+    private final long busyNanos;
+    private final Choices.Stream draw;
+    private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
+    private final boolean endsInLastingCut;
+
+    ScenarioDraw(long seed, Set<FaultKind> allowed, long busyNanos) {
+        this.seed = seed;
+        this.busyNanos = busyNanos;
+        this.draw = Choices.unrecorded(seed).stream("scenario");
+        List<FaultKind> cuts = allowed.stream()
+                .filter(kind -> kind == FaultKind.PARTITION || kind == FaultKind.ONE_WAY_CUT)
+                .toList();
+        this.endsInLastingCut = !cuts.isEmpty() && draw.choose(6) == 0;
+        // a user who names only a few kinds wants to see them often
+        int least = allowed.size() <= FEW_KINDS ? 4 : 1;
+        allowed.stream()
+                .filter(kind -> draw.choose(6) < Math.max(least, sixthsOfScenarios(kind)))
+                .forEach(kinds::add);
+        if (endsInLastingCut) {
+            kinds.removeAll(HIDE_LIVENESS);
+            kinds.addAll(cuts);
+        }
+        if (CONDITIONS.containsAll(kinds)) {
+            List<FaultKind> aimed =
+                    allowed.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
+            kinds.addAll(aimed.isEmpty() ? allowed : List.of(oneOf(aimed)));
+        }
+    }
+
+    private static int sixthsOfScenarios(FaultKind kind) {
+        return switch (kind) {
+            case CRASH, PARTITION -> 5;
+            case FAILING_DISK, LOST_DISK, RESTORED_DISK -> 1;
+            case SLOW_LINK, SLOW_DISK, MEMBER_CHANGE -> 2;
+            default -> 3;
+        };
+    }
+
+    <T> T oneOf(List<T> values) {
+        return values.get(draw.choose(values.size()));
+    }
+
+    FaultScenario scenario(
+            int nodes, String algorithm, String safety, List<ScenarioSetting> settings, Operations.Source operations) {
+        Scenario scenario = Scenario.of("generated", "election")
+                .withSeed(seed)
+                .with(cluster(nodes, algorithm, safety))
+                .with(network(), clocks(), storage());
+        if (!settings.isEmpty()) {
+            scenario = new ScenarioSource("the generated scenario", ScenarioYaml.write(scenario)).scenario(settings);
+        }
+        Scenario.Cluster cluster = scenario.cluster();
+        boolean isLibrary =
+                !cluster.safety().equals("classic") && Algorithms.find(cluster).isEmpty();
+        if (!isLibrary
+                || cluster.algorithm().equals("database")
+                || cluster.ids().size() < 3) {
+            kinds.remove(FaultKind.MEMBER_CHANGE);
+        }
+        if (isLibrary
+                && kinds.contains(FaultKind.LEADERSHIP_TRANSFER)
+                && scenario.system().equals("election")
+                && scenario.workload().app().equals("none")) {
+            scenario = scenario.with(new Scenario.Workload("commands", 1, 1 + draw.choose(4), true));
+        }
+        boolean hasFixedEnd =
+                settings.stream().anyMatch(setting -> setting.key().equals("until"));
+        if (hasFixedEnd && scenario.untilNanos() <= busyNanos) {
+            throw new IllegalArgumentException("until ends the run at " + Units.duration(scenario.untilNanos())
+                    + ", before the faults end at " + Units.duration(busyNanos) + "; shorten them with lasting");
+        }
+        Scenario whole = scenario.withFaults(fixedFaults(scenario))
+                .until(hasFixedEnd ? scenario.untilNanos() : busyNanos + calmNanos(scenario));
+        List<FaultKind> aimed =
+                kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
+        return new FaultScenario(whole, new FaultAim.Plan(aimed, busyNanos, endsInLastingCut), operations);
+    }
+
+    /** Returns the time that the cluster gets to recover, and that the expectations need. */
+    private static long calmNanos(Scenario scenario) {
+        long expected = scenario.expect().at(scenario.cluster().safety()).eventually().stream()
+                .mapToLong(each -> each.withinNanos())
+                .max()
+                .orElse(0);
+        return Math.max(expected, ElectionSystem.boundNanos(scenario)) + SECOND;
+    }
+
+    private List<Fault> fixedFaults(Scenario scenario) {
+        List<Fault> faults = new ArrayList<>(scenario.faults());
+        if (kinds.contains(FaultKind.MEMBER_CHANGE)) {
+            int nodes = scenario.cluster().ids().size();
+            int voters = draw.choose(4) == 0 ? 1 : (int) draw.between(nodes / 2 + 1, nodes);
+            faults.add(new Fault.Members(0, scenario.cluster().ids().subList(0, voters)));
+        }
+        faults.add(new Fault.Heal(busyNanos));
+        faults.add(new Fault.Restart(busyNanos, Target.Then.ALL));
+        return faults;
+    }
+
+    private Scenario.Cluster cluster(int nodes, String algorithm, String safety) {
+        // a cut tests liveness only if it outlasts the bound of L1, which short times keep short
+        long timeout = 100 * MS * draw.between(2, endsInLastingCut ? 3 : 5);
+        long lease = 500 * MS + (endsInLastingCut ? 0 : 100 * MS * draw.choose(2) * draw.between(1, 20));
+        Scenario.Cluster cluster = Scenario.Cluster.DEFAULT
+                .withNodes(nodes)
+                .with(algorithm, safety)
+                .withTimes(100 * MS, timeout, lease);
+        return draw.choose(2) == 0 ? cluster : cluster.withPreemption("after-stable", 100 * MS * draw.between(3, 20));
+    }
+
+    private Conditions.Network network() {
+        Latency latency = new Latency.Uniform(200_000, oneOf(List.of(300_000L, 2 * MS, 10 * MS, 30 * MS)));
+        if (!kinds.contains(FaultKind.UNRELIABLE_NETWORK)) {
+            return new Conditions.Network(latency, 0, 0, 0, SECOND, false);
+        }
+        return new Conditions.Network(
+                latency,
+                oneOf(List.of(0, 0, 5_000, 50_000)),
+                oneOf(List.of(0, 20_000, 50_000)),
+                oneOf(List.of(5_000, 20_000, 100_000)),
+                500 * MS * draw.between(1, 6),
+                true);
+    }
+
+    private Conditions.Clocks clocks() {
+        return new Conditions.Clocks(kinds.contains(FaultKind.CLOCK_DRIFT) ? DRIFT_PPB : 0, SECOND);
+    }
+
+    private Conditions.Storage storage() {
+        return new Conditions.Storage(
+                new Latency.Uniform(500_000, oneOf(List.of(2 * MS, 20 * MS))), true, draw.choose(2) == 0, false);
+    }
+}

@@ -1,0 +1,116 @@
+package dev.regente.kit;
+
+import dev.regente.election.confirmation.TermRecord;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Scenario;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Checks what each single voter owes the others, from its messages and its disk. The guarantees break only when a majority is misled
+ * at once, so these checks fail long before them.
+ *
+ * <ul>
+ *   <li>{@code vote-is-durable}: a vote, also a candidate's own, is on disk before it is sent.
+ *   <li>{@code one-vote-per-term}: a node votes in growing terms, and for one candidate in each, whatever happens to its disk.
+ *   <li>{@code lease-is-respected}: a voter supports no other node during a lease that it has granted, unless its leader has released it.
+ *   <li>{@code lost-disk-is-silent}: a node that has supported a leader does so with no other disk, since no operator replaces it here.
+ * </ul>
+ */
+final class VoterChecks implements Checker {
+
+    private record Vote(long term, NodeId candidate) {}
+
+    private record Lease(NodeId leader, long term, long untilNanos) {}
+
+    private record Heartbeat(NodeId to, NodeId from, long stampNanos) {}
+
+    private final long leaseNanos;
+    private final boolean hasFixedMembers;
+    private final Map<NodeId, Vote> votes = new HashMap<>();
+    private final Map<NodeId, Lease> leases = new HashMap<>();
+    private final Map<Heartbeat, Long> arrivals = new HashMap<>();
+    private final Set<Vote> released = new HashSet<>();
+    private final Map<NodeId, Long> disks = new HashMap<>();
+
+    VoterChecks(Scenario scenario) {
+        this.hasFixedMembers = !scenario.changesMembers();
+        this.leaseNanos =
+                scenario.cluster().safety().equals("leased") ? scenario.times().ownLeaseNanos() : 0;
+    }
+
+    @Override
+    public void after(Occurrence o, World world) {
+        if (o.message() instanceof ElectionMessage message
+                && message.body() instanceof ElectionMessage.Heartbeat beat) {
+            arrivals.putIfAbsent(new Heartbeat(o.node(), o.from(), beat.stampNanos()), world.now());
+        }
+        for (Occurrence.Sent sent : o.sent()) {
+            ElectionMessage.Body body = ((ElectionMessage) sent.message()).body();
+            if (body instanceof ElectionMessage.Vote request) {
+                checkDurable(o.node(), request.term(), world);
+            } else if (body instanceof ElectionMessage.VoteGranted granted) {
+                checkDurable(o.node(), granted.term(), world);
+                checkVote(o.node(), new Vote(granted.term(), sent.to()), world);
+                checkLease(o.node(), sent.to(), world);
+            } else if (body instanceof ElectionMessage.HeartbeatAck ack) {
+                checkLease(o.node(), sent.to(), world);
+                checkDisk(o.node(), world);
+                noteAck(o.node(), sent.to(), ack);
+            } else if (body instanceof ElectionMessage.HandOff handOff) {
+                released.add(new Vote(handOff.term(), o.node()));
+            } else if (body instanceof ElectionMessage.Resigned resigned) {
+                released.add(new Vote(resigned.term(), o.node()));
+            }
+        }
+    }
+
+    private static void checkDurable(NodeId node, long term, World world) {
+        List<Value> records = world.disk(node).durable(LeaderView.PART, TermRecord.STORE);
+        if (records.isEmpty()
+                || TermRecord.fromValue(records.get(records.size() - 1)).promisedTerm() < term) {
+            world.violation("vote-is-durable", node, "its vote in term " + term + " is not on its disk");
+        }
+    }
+
+    private void checkVote(NodeId node, Vote vote, World world) {
+        Vote before = votes.put(node, vote);
+        if (before != null && vote.term() <= before.term() && !vote.equals(before)) {
+            world.violation("one-vote-per-term", node, vote + " after " + before);
+        }
+    }
+
+    private void checkLease(NodeId node, NodeId supported, World world) {
+        Lease lease = leases.get(node);
+        if (lease != null
+                && !lease.leader().equals(supported)
+                && world.now() < lease.untilNanos()
+                && !released.contains(new Vote(lease.term(), lease.leader()))) {
+            world.violation(
+                    "lease-is-respected", node, "supports " + supported + " during the lease of " + lease.leader());
+        }
+    }
+
+    private void checkDisk(NodeId node, World world) {
+        long identity = world.disk(node).identity();
+        if (hasFixedMembers && disks.computeIfAbsent(node, first -> identity) != identity) {
+            world.violation("lost-disk-is-silent", node, "votes with another disk, which no operator has accepted");
+        }
+    }
+
+    private void noteAck(NodeId node, NodeId leader, ElectionMessage.HeartbeatAck ack) {
+        // an acknowledgement counts as a vote for the winner, whose repeated request may still be granted
+        votes.merge(node, new Vote(ack.term(), leader), (before, now) -> now.term() >= before.term() ? now : before);
+        long arrived = arrivals.get(new Heartbeat(node, leader, ack.stampNanos()));
+        leases.put(node, new Lease(leader, ack.term(), arrived + leaseNanos));
+    }
+}
