@@ -202,6 +202,15 @@ public final class Algorithms {
         return ALL;
     }
 
+    /** Whether the cluster runs a built-in algorithm whose messages travel round a ring. */
+    public static boolean isRing(Scenario.Cluster cluster) {
+        return cluster.algorithm().equals("ring")
+                || ALL.stream()
+                        .anyMatch(each -> each.name().equals(cluster.algorithm())
+                                && (each instanceof ClassicRingAlgorithm
+                                        || (each instanceof PaperAlgorithm paper && paper.closed())));
+    }
+
     /** Whether the cluster runs a kernel class that the scenario names. */
     public static boolean namesKernelClass(Scenario.Cluster cluster) {
         return cluster.algorithm().startsWith(CLASS_PREFIX);

@@ -65,6 +65,11 @@ public final class ClassicProgram implements Program {
     }
 
     @Override
+    public boolean hasTextbookTiming() {
+        return cluster.hasTextbookRules();
+    }
+
+    @Override
     public String messageType(String part, Object message) {
         return ((ElectionMessage) message).body().type();
     }

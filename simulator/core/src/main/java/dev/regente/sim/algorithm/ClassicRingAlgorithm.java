@@ -10,6 +10,7 @@ import dev.regente.election.ring.ClassicSettings;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
+import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.EnumSet;
@@ -48,7 +49,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     private static boolean isFaultFree(Scenario scenario) {
         return scenario.cluster().heartbeatNanos() == 0
                 && scenario.cluster().down().isEmpty()
-                && scenario.faults().isEmpty();
+                && scenario.faults().stream().allMatch(Fault.Elect.class::isInstance);
     }
 
     /** A ring that skips nodes is only as right as its suspicions: those of an oracle, or those of its timeouts. */
@@ -70,6 +71,11 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
     }
 
     @Override
+    public boolean isBullyOrRing() {
+        return true;
+    }
+
+    @Override
     public Program program(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean oracle = cluster.detector().oracle();
@@ -85,12 +91,14 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.ids().get((i + 1) % cluster.ids().size()));
         }
         return ClassicProgram.ofRing(scenario, !faultFree, (node, first) -> {
+            boolean returns =
+                    cluster.hasTextbookRules() && (!first || cluster.down().contains(node));
             ClassicSettings settings = new ClassicSettings(
                     node,
                     // without failures the successor is enough: a ring of a million nodes needs no million lists
                     faultFree && cluster.ids().size() > 1 ? List.of(node, successors.get(node)) : cluster.ids(),
                     List.of(),
-                    first && cluster.starters().starts(node, cluster.initialLeader() == null),
+                    returns || (first && cluster.starters().starts(node, cluster.initialLeader() == null)),
                     true,
                     faultFree ? 0 : oracle ? DetectorKernel.UNLIMITED_NANOS : cluster.timeoutNanos(),
                     faultFree || cluster.without().contains(SUCCESSOR_LIST)
@@ -101,7 +109,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.timeoutNanos());
             return kernel.make(
                     settings,
-                    first ? cluster.initialLeader() : null,
+                    first && !returns ? cluster.initialLeader() : null,
                     cluster.ids().size());
         });
     }

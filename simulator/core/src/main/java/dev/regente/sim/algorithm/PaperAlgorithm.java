@@ -5,6 +5,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.algorithm.paper.AlgorithmKernel;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.algorithm.paper.TextbookBully;
 import dev.regente.sim.core.Graph;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
@@ -12,6 +13,7 @@ import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,6 +51,11 @@ public record PaperAlgorithm(
     }
 
     @Override
+    public boolean isBullyOrRing() {
+        return name.equals("bully");
+    }
+
+    @Override
     public Program program(Scenario scenario) {
         return new PaperProgram(scenario);
     }
@@ -59,6 +66,7 @@ public record PaperAlgorithm(
         private final Map<NodeId, Integer> indexes = new TreeMap<>();
         private final boolean[] started;
         private final Graph graph;
+        private final NodeId initialLeader;
 
         PaperProgram(Scenario scenario) {
             cluster = scenario.cluster();
@@ -71,11 +79,31 @@ public record PaperAlgorithm(
                 indexes.put(node, indexes.size());
             }
             started = new boolean[nodes.size()];
+            if (isBullyOrRing() && cluster.hasTextbookRules()) {
+                cluster.down().forEach(node -> started[indexes.get(node)] = true);
+            }
+            initialLeader = initialLeader();
             graph = scenario.graph();
             if (!cluster.settings().isEmpty()) {
                 // let the kernel reject bad settings now: an exception during the run would count as its defect
                 Objects.requireNonNull(kernel.apply(setting(cluster.ids().get(0), cluster.ids(), 0, false)));
             }
+        }
+
+        /** Coulouris's Bully needs to know who has failed: if no leader is named, it is the highest node, if that is down. */
+        private NodeId initialLeader() {
+            if (cluster.initialLeader() != null
+                    || !isBullyOrRing()
+                    || !TextbookBully.COULOURIS.equals(cluster.settings().get(TextbookBully.FORM))) {
+                return cluster.initialLeader();
+            }
+            NodeId highest = Collections.max(cluster.ids());
+            return cluster.down().contains(highest) ? highest : null;
+        }
+
+        @Override
+        public boolean hasTextbookTiming() {
+            return cluster.hasTextbookRules();
         }
 
         @Override
@@ -99,7 +127,7 @@ public record PaperAlgorithm(
                     place,
                     cluster.starters().starts(node, unasked),
                     restarted,
-                    restarted ? null : cluster.initialLeader(),
+                    restarted ? null : initialLeader,
                     cluster.timeoutNanos(),
                     cluster.heartbeatNanos(),
                     cluster.settings(),

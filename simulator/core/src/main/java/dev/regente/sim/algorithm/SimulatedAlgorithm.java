@@ -58,6 +58,11 @@ public interface SimulatedAlgorithm {
         return false;
     }
 
+    /** Whether this is the built-in Bully of the textbooks or one of their rings, which take {@code elect} and ids from 0. */
+    default boolean isBullyOrRing() {
+        return false;
+    }
+
     /** Returns what the algorithm adds to the final report, such as {@code phases}. */
     default Map<String, Object> report(World world) {
         return Map.of();

@@ -17,6 +17,9 @@ import java.util.function.Supplier;
  * transport of messages, {@link StateHashes} the hashes of states.
  */
 final class Engine {
+    /** Added to the sequence number of a timer, so that it follows all else that is due at its instant. */
+    private static final long LAST_OF_INSTANT = 1L << 48;
+
     final World world;
     final Conditions conditions;
     final Program program;
@@ -34,6 +37,9 @@ final class Engine {
     Fingerprint.Rolling fingerprint = new Fingerprint.Rolling(Fingerprint.ALL);
     /** Whether the run gets a fingerprint. */
     boolean hashed = true;
+
+    /** See {@link Program#hasTextbookTiming}. */
+    final boolean hasTextbookTiming;
 
     HandlerTwin handlerTwin;
     HandlerObserver observer = HandlerObserver.NONE;
@@ -62,6 +68,7 @@ final class Engine {
         this.program = program;
         this.choices = choices;
         this.network = conditions.network();
+        this.hasTextbookTiming = program.hasTextbookTiming();
         List<SimNode> all = new ArrayList<>();
         for (NodeId id : conditions.nodes()) {
             all.add(new SimNode(this, id, all.size()));
@@ -83,6 +90,13 @@ final class Engine {
             Pending item = violations.endRun() ? null : queue.poll(untilNanos);
             if (item == null) {
                 return false;
+            }
+            if (hasTextbookTiming
+                    && item instanceof Pending.Timeout timeout
+                    && timeout.isCurrent()
+                    && item.sequence < LAST_OF_INSTANT) {
+                queue.add(item, item.time, item.sequence + LAST_OF_INSTANT);
+                continue;
             }
             now = item.time;
             handle(item);

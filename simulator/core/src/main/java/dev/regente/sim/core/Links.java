@@ -237,8 +237,9 @@ final class Links {
     /** Schedules the news of a connection at both ends if it is possible; with an oracle, also that a peer is down. */
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {
-            scheduleHintUp(a.links.of(a, b), MAX_HINT_NANOS, cause);
-            scheduleHintUp(b.links.of(b, a), MAX_HINT_NANOS, cause);
+            long atMost = simulation.hasTextbookTiming && simulation.now > 0 && !detector.oracle() ? 0 : MAX_HINT_NANOS;
+            scheduleHintUp(a.links.of(a, b), atMost, cause);
+            scheduleHintUp(b.links.of(b, a), atMost, cause);
         } else if (detector.oracle() && a.up && !b.up) {
             SimLink link = a.links.of(a, b);
             scheduleHint(

@@ -55,6 +55,14 @@ public interface Program {
         return true;
     }
 
+    /**
+     * Whether time passes as in textbooks: a message that arrives at the very instant of a timeout is in time, and a
+     * connection opens without delay, so that a node that has returned is not skipped.
+     */
+    default boolean hasTextbookTiming() {
+        return false;
+    }
+
     /** Whether this store keeps only its last record, instead of all. */
     default boolean keepsOnlyLast(String part, String store) {
         return false;

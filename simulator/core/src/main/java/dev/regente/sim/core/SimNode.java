@@ -195,12 +195,15 @@ final class SimNode {
 
     /** Delivers an ask to a part as over a queue between two threads: a little later, and in order. */
     void deliverAsk(Program.Routed routed) {
+        deliverAsk(routed, askStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
+    }
+
+    void deliverAsk(Program.Routed routed, long delayNanos) {
         PartHost<?> part = part(routed.part());
         if (part == null) {
             throw new IllegalArgumentException("no part " + routed.part() + " on " + id + " for " + routed.ask());
         }
-        part.lastAskNanos =
-                Math.max(part.lastAskNanos, simulation.now + askStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
+        part.lastAskNanos = Math.max(part.lastAskNanos, simulation.now + delayNanos);
         Ask ask = routed.ask();
         Event<?> event = new Event.Asked<>(ask);
         LongConsumer deliver =

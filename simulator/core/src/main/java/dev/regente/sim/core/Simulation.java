@@ -228,6 +228,14 @@ public final class Simulation implements World {
         return node.up;
     }
 
+    /** Delivers an ask to a part of this node at this very instant; no effect if the node is down. */
+    public void askNow(NodeId id, String part, Ask ask) {
+        SimNode node = engine.nodes.existing(id);
+        if (node.up) {
+            node.deliverAsk(new Program.Routed(part, ask), 0);
+        }
+    }
+
     /**
      * Ends the process of this node; no effect if none runs.
      *

@@ -121,6 +121,11 @@ public final class AlgorithmRun implements SystemRun, Checker {
     }
 
     @Override
+    public boolean electsOnRequest() {
+        return algorithm.isBullyOrRing();
+    }
+
+    @Override
     public LeaderView leaderView() {
         return view;
     }

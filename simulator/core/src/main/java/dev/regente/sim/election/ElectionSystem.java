@@ -52,6 +52,14 @@ public final class ElectionSystem implements SystemUnderTest {
         return published.isPresent() ? new AlgorithmRun(published.get(), scenario) : new LibraryRun(scenario, removed);
     }
 
+    @Override
+    public boolean countsFromZero(Scenario.Cluster cluster) {
+        return Algorithms.find(cluster)
+                .map(SimulatedAlgorithm::isBullyOrRing)
+                .orElse(cluster.safety().equals("classic")
+                        && Set.of("bully", "ring").contains(cluster.algorithm()));
+    }
+
     /** Whether a register confirms the leader, and not a majority. */
     static boolean hasRegister(Scenario.Cluster cluster) {
         return cluster.algorithm().equals(DATABASE);

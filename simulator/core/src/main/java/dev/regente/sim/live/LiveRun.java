@@ -91,6 +91,10 @@ public final class LiveRun {
     }
 
     private LiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief) {
+        if (scenario.cluster().fromZero()) {
+            throw new IllegalArgumentException("a run that you steer counts its nodes from 1; for ids from 0, use the"
+                    + " playground's textbook mode, or sim run with --steps, --svg or --html");
+        }
         this.scenario = scenario;
         this.runs = new ScenarioRun(scenario);
         this.choices = choices;

@@ -10,6 +10,7 @@ import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.YamlTree;
+import dev.regente.sim.textbook.Exercise;
 import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
@@ -105,10 +106,13 @@ public final class RunSession {
      * as one. With {@code version}, only if the run is still in that state. {@code have} is the length of the trace
      * that the page has; the answer's {@code trace} replaces everything after its first {@code from} characters. With
      * {@code waiting: false} the answer does not list the waiting events, which takes long in a large cluster. The action {@code prepare} changes nothing: after it, a {@code branch} to about this
-     * event is quick.
+     * event is quick. The action {@code exercise} does not concern the run: see {@link Exercise#answer}.
      */
     public String act(String json) {
         YamlTree ask = request(json);
+        if (ask.get("do", "", text -> text).equals("exercise")) {
+            return Exercise.answer(ask);
+        }
         if (run == null) {
             throw new IllegalArgumentException("no run is open");
         }

@@ -1,9 +1,11 @@
 package dev.regente.sim.run;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.ring.ClassicRing;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.property.Assumptions;
+import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Fault;
 import dev.regente.sim.scenario.LinkPattern;
@@ -115,6 +117,9 @@ final class FaultEffects {
         } else if (fault instanceof Fault.SlowNode slow) {
             assumptions.note(Assumption.SYNCHRONY, "a node was slow");
             slow(nodes, slow.byNanos(), lasting, simulation::slowNode);
+        } else if (fault instanceof Fault.Elect) {
+            assumptions.note(Assumption.ONE_STARTER, "a node starts another election");
+            nodes.forEach(id -> simulation.askNow(id, LeaderView.PART, new ClassicRing.Start()));
         } else if (fault instanceof Fault.FailDisk) {
             nodes.forEach(simulation::failDisk);
         } else if (fault instanceof Fault.DeleteRecord) {

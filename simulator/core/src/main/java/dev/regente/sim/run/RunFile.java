@@ -18,8 +18,8 @@ import java.util.zip.CRC32;
  *
  * <ul>
  *   <li>{@code regente-run 4}: the version of the format; up to 2, closed connections overtook messages, and up to 3, nominations
- *       were not staggered, the sales log resent after fixed times, and a large ring had an event for each
- *       connection
+ *       were not staggered, the sales log resent after fixed times, a large ring had an event for each
+ *       connection, and {@code cluster.legacy-textbook} applied
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
  *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
@@ -166,6 +166,7 @@ public record RunFile(
     private int oldestFormat() {
         if (scenario.cluster().staggers()
                 || !scenario.cluster().fixedResend()
+                || scenario.cluster().hasTextbookRules()
                 || (isLarge(scenario) && !scenario.network().announcesConnections())) {
             return 4;
         }
@@ -181,9 +182,11 @@ public record RunFile(
 
     /** Sets the keys whose values an older format implies: to those values, or to their defaults, which a file leaves out. */
     private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
-        Scenario result = format > 3
-                ? scenario
-                : scenario.with(scenario.cluster().withStagger(!implied).withFixedResend(implied));
+        Scenario.Cluster today = scenario.cluster().withLegacyTextbook(false);
+        Scenario.Cluster older = today.withStagger(!implied)
+                .withFixedResend(implied)
+                .withLegacyTextbook(implied && today.hasTextbookRules());
+        Scenario result = format > 3 ? scenario : scenario.with(older);
         if (format <= 3 && isLarge(scenario)) {
             result = result.with(result.network().withAnnouncedConnections(implied), result.clocks(), result.storage());
         }

@@ -16,6 +16,7 @@ import dev.regente.sim.property.FailOver;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
@@ -41,6 +42,11 @@ public final class ScenarioRun {
     public ScenarioRun(SystemUnderTest system, Scenario scenario) {
         this.system = system;
         this.scenario = scenario.arranged();
+        if (scenario.cluster().fromZero() && !system.countsFromZero(scenario.cluster())) {
+            throw new ScenarioException(
+                    "a node id is 1 or more here; ids from 0 are for bully and ring at safety: classic or with"
+                            + " heartbeat: off, for list-ring and for chang-roberts");
+        }
     }
 
     /**
@@ -103,7 +109,8 @@ public final class ScenarioRun {
      * @param trace receives a line for each event
      */
     public Outcome run(Choices choices, Consumer<String> trace) {
-        return run(choices, List.of(new Trace(trace)));
+        NodeLabels labels = NodeLabels.of(scenario);
+        return run(choices, List.of(new Trace(line -> trace.accept(labels.text(line)))));
     }
 
     /** Runs with these choices and no trace. */
@@ -241,6 +248,11 @@ public final class ScenarioRun {
             }
             if (scenario.changesMembers() && !systemRun.changesMembers()) {
                 throw new ScenarioException(whyMembersStay());
+            }
+            if (scenario.hasFault(Fault.Elect.class) && !systemRun.electsOnRequest()) {
+                throw new ScenarioException(
+                        "elect is for bully and ring with cluster.heartbeat: off, list-ring and chang-roberts; "
+                                + scenario.cluster().algorithm() + " decides by itself when it holds an election");
             }
             simulation = new Simulation(scenario.conditions(), systemRun.program(), choices)
                     .handlersObservedBy(

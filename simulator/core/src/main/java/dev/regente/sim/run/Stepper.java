@@ -8,6 +8,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Expectations;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class Stepper {
     private final Simulation simulation;
     private final Supplier<List<Expectations.Result>> expectations;
     private final long untilNanos;
+    private final NodeLabels labels;
     private final Map<NodeId, Map<String, Value>> states = new TreeMap<>();
     private final Map<NodeId, Map<String, Value>> before = new TreeMap<>();
     private int choicesBefore;
@@ -34,6 +36,12 @@ public final class Stepper {
         simulation = begun.simulation();
         expectations = begun.expectations();
         untilNanos = scenario.untilNanos();
+        labels = NodeLabels.of(scenario);
+    }
+
+    /** The labels under which the nodes of this run are shown. */
+    public NodeLabels labels() {
+        return labels;
     }
 
     /** Handles the next event; returns false at the end of the run, where checkers may still find violations. */

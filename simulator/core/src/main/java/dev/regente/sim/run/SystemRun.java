@@ -105,6 +105,11 @@ public interface SystemRun {
         return false;
     }
 
+    /** Whether a node starts an election when the scenario says {@code elect}. */
+    default boolean electsOnRequest() {
+        return false;
+    }
+
     /** The purpose of a message type. */
     default Purpose purpose(String messageType) {
         return Purpose.ELECTION;

@@ -26,6 +26,11 @@ public interface SystemUnderTest {
      */
     SystemRun open(Scenario scenario);
 
+    /** Whether this cluster can be shown with ids from 0: its messages and states name nodes only as such. */
+    default boolean countsFromZero(Scenario.Cluster cluster) {
+        return false;
+    }
+
     /** All systems on the class path, by name. */
     static List<SystemUnderTest> all() {
         List<SystemUnderTest> found = new ArrayList<>();

@@ -84,6 +84,9 @@ public sealed interface Fault {
         }
     }
 
+    /** Nodes notice that the leader is gone, and start an election. */
+    record Elect(long atNanos, Target target) implements Fault {}
+
     /** Nodes that are down lose their disks, and with them their identities. */
     record Wipe(long atNanos, Target target) implements Fault {}
 

@@ -101,6 +101,7 @@ final class FaultFormat {
                     FaultFormat::restart,
                     nodes("restart"),
                     Key.optional("as", Forms.ID, null, Fault.Restart::as)),
+            kind(Fault.Elect.class, Fault.Elect::new, nodes("elect")),
             kind(Fault.Wipe.class, Fault.Wipe::new, nodes("wipe")),
             kind(
                     Fault.Restore.class,
@@ -227,6 +228,12 @@ final class FaultFormat {
 
     private static <F extends Fault> Key<F, Boolean> silent(Function<F, Boolean> get) {
         return Key.optional("silent", Forms.YES_OR_NO, false, get);
+    }
+
+    /** Whether the numbers in the value of this key are nodes. */
+    static boolean namesNodes(String key) {
+        boolean isKind = KINDS.stream().anyMatch(kind -> kind.name().equals(key));
+        return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));
     }
 
     private static List<Key<?, ?>> keys() {

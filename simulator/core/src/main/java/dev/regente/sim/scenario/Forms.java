@@ -29,7 +29,7 @@ final class Forms {
                     "5",
                     text -> NodeId.of(Integer.parseInt(text)),
                     id -> "" + id.number(),
-                    "{'type': 'integer', 'minimum': 1}")
+                    "{'type': 'integer', 'minimum': 0}")
             .named("id");
     static final Form<List<NodeId>> IDS = ID.list().named("ids");
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -114,6 +115,21 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
             check(name, arguments.get(i), signature.kinds().get(i));
         }
         return new Proposition(name, arguments, matcher.group(1) != null);
+    }
+
+    /** Changes those arguments of a proposition's text that name nodes; returns any other text as it is. */
+    static String withNodes(String text, UnaryOperator<String> change) {
+        Matcher matcher = FORM.matcher(text);
+        Signature signature = matcher.matches() ? SIGNATURES.get(matcher.group(2)) : null;
+        if (signature == null || matcher.group(3) == null) {
+            return text;
+        }
+        String[] arguments = matcher.group(3).strip().split("[\\s,]+");
+        for (int i = 0; i < Math.min(arguments.length, signature.kinds().size()); i++) {
+            Kind kind = signature.kinds().get(i);
+            arguments[i] = kind == Kind.NODE || kind == Kind.LINK ? change.apply(arguments[i]) : arguments[i];
+        }
+        return text.substring(0, matcher.start(3)) + String.join(" ", arguments) + ")";
     }
 
     private static String expected(Signature signature) {

@@ -57,6 +57,9 @@ public record Scenario(
      * @param settings the settings for kernels, by name
      * @param staggers whether the library's Bully and Ring begin in the order of rank after the loss of a leader
      * @param fixedResend whether the sales log resends after fixed times, and not according to the round trip
+     * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}
+     * @param legacyTextbook whether the textbook algorithms behave as up to release 0.5, for its recordings: a timeout
+     *     may precede an answer of the same instant, and not every node that returns starts an election
      */
     public record Cluster(
             String algorithm,
@@ -75,9 +78,11 @@ public record Scenario(
             boolean shuffled,
             Map<String, String> settings,
             boolean staggers,
-            boolean fixedResend) {
+            boolean fixedResend,
+            boolean fromZero,
+            boolean legacyTextbook) {
 
-        /** Creates a cluster that nominates and resends as the product does. */
+        /** Creates a cluster that nominates and resends as the product does, and counts its nodes from 1. */
         public Cluster(
                 String algorithm,
                 String safety,
@@ -111,6 +116,8 @@ public record Scenario(
                     shuffled,
                     settings,
                     true,
+                    false,
+                    false,
                     false);
         }
 
@@ -307,6 +314,20 @@ public record Scenario(
             return copy("detector", other);
         }
 
+        /**
+         * Whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer at the very instant
+         * of its timeout is in time, and a node of Bully or Ring that returns starts an election.
+         */
+        public boolean hasTextbookRules() {
+            boolean ownKernel = algorithm.contains(":");
+            return heartbeatNanos == 0 && !legacyTextbook && !ownKernel;
+        }
+
+        /** A copy with the behaviour of the textbook algorithms up to release 0.5, or with today's. */
+        public Cluster withLegacyTextbook(boolean legacy) {
+            return copy("legacy-textbook", legacy);
+        }
+
         /** A copy with other values: pairs of a key and its value. */
         private Cluster copy(Object... keysAndValues) {
             return ScenarioFormat.CLUSTER.with(this, keysAndValues);
@@ -427,10 +448,15 @@ public record Scenario(
 
     /** Whether the cluster gets other voters while it runs. */
     public boolean changesMembers() {
+        return hasFault(Fault.Members.class);
+    }
+
+    /** Whether one of the faults is of this kind, also under a condition or at a drawn moment. */
+    public boolean hasFault(Class<? extends Fault> kind) {
         return faults.stream()
-                .anyMatch(fault -> fault instanceof Fault.Members
-                        || (fault instanceof Fault.When when && when.then() instanceof Fault.Members)
-                        || (fault instanceof Fault.Drawn drawn && drawn.then() instanceof Fault.Members));
+                .anyMatch(fault -> kind.isInstance(fault)
+                        || (fault instanceof Fault.When when && kind.isInstance(when.then()))
+                        || (fault instanceof Fault.Drawn drawn && kind.isInstance(drawn.then())));
     }
 
     /** The voters at the start: all nodes, unless a fault at that moment names them. */

@@ -83,7 +83,9 @@ public final class ScenarioFormat {
                             List.of(),
                             it -> List.copyOf(it.settings().entrySet())),
                     Key.optional("stagger", Forms.YES_OR_NO, true, Cluster::staggers),
-                    Key.optional("fixed-resend", Forms.YES_OR_NO, false, Cluster::fixedResend)));
+                    Key.optional("fixed-resend", Forms.YES_OR_NO, false, Cluster::fixedResend),
+                    Key.optional("from-zero", Forms.YES_OR_NO, false, Cluster::fromZero),
+                    Key.optional("legacy-textbook", Forms.YES_OR_NO, false, Cluster::legacyTextbook)));
 
     private static final Block<Network> NETWORK = NetworkFormat.NETWORK;
 
@@ -145,7 +147,14 @@ public final class ScenarioFormat {
 
     /** Formats a scenario canonically: equal scenarios have equal texts. */
     public static String write(Scenario scenario) {
-        return SCENARIO.write(scenario, "\n") + "\n";
+        String text = SCENARIO.write(scenario, "\n") + "\n";
+        if (!scenario.cluster().fromZero()) {
+            return text;
+        }
+        YamlTree labelled = NodeLabels.FROM_ZERO.toLabels(YamlTree.parse("the scenario", text));
+        return labelled.keys().stream()
+                .map(key -> key + ": " + labelled.get(key).flow() + "\n")
+                .collect(Collectors.joining());
     }
 
     /** Reads a scenario. Every value of a sweep must give a valid scenario by itself. */
@@ -154,7 +163,7 @@ public final class ScenarioFormat {
         if (cluster != null && cluster.has("nodes") && cluster.has("ids")) {
             throw cluster.get("ids").error("either nodes or ids, not both");
         }
-        Scenario scenario = SCENARIO.read(root);
+        Scenario scenario = readLabelled(root);
         if (!scenario.sweep().axes().isEmpty()) {
             // whether named nodes exist in a cluster of another size is checked when that point of the grid is run
             YamlTree base = root.part(
@@ -172,9 +181,40 @@ public final class ScenarioFormat {
         return scenario;
     }
 
+    /** Reads a scenario whose nodes may be counted from 0. */
+    private static Scenario readLabelled(YamlTree root) {
+        if (!countsFromZero(root.get("cluster"))) {
+            return SCENARIO.read(root);
+        }
+        YamlTree links = root;
+        for (String key : List.of("network", "topology", "links")) {
+            links = links != null && links.isMap() ? links.get(key) : null;
+        }
+        if (links != null && !links.isList()) {
+            throw links.error("with ids from 0, list the links here instead of naming a file");
+        }
+        YamlTree marked = root.with(List.of("cluster", "from-zero"), YamlTree.setting("from-zero", "true", null));
+        try {
+            return SCENARIO.read(NodeLabels.FROM_ZERO.toIds(marked));
+        } catch (UnreadFileException e) {
+            throw e;
+        } catch (ScenarioException e) {
+            throw new ScenarioException(NodeLabels.FROM_ZERO.mistake(e.getMessage()), e.path());
+        }
+    }
+
+    private static boolean countsFromZero(YamlTree cluster) {
+        if (cluster == null) {
+            return false;
+        }
+        YamlTree ids = cluster.get("ids");
+        return (cluster.has("from-zero") && Forms.YES_OR_NO.read().apply(cluster.get("from-zero")))
+                || (ids != null && ids.isList() && ids.items().stream().anyMatch(id -> id.is("0")));
+    }
+
     private static void check(YamlTree point) {
         try {
-            SCENARIO.read(point);
+            readLabelled(point);
         } catch (UnreadFileException e) {
             // a recorded run contains the files of its own point only, and needs no others
         }
@@ -267,7 +307,7 @@ public final class ScenarioFormat {
         v.<List<Map.Entry<String, String>>>next().forEach(each -> settings.put(each.getKey(), each.getValue()));
         return new Cluster(
                 algorithm, safety, ids, down, heartbeat, timeout, lease, policy, holdDown, starters, leader, without,
-                detector, shuffled, settings, v.next(), v.next());
+                detector, shuffled, settings, v.next(), v.next(), v.next(), v.next());
     }
 
     /** The values of an axis: a list, or a map with a name for each. */

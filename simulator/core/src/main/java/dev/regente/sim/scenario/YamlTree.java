@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -186,6 +187,33 @@ public final class YamlTree {
         Field old = others.get(first);
         YamlTree below = old == null ? new YamlTree(value.place, null, null, Map.of()) : old.value();
         others.put(first, new Field(value.place, below.with(rest, value)));
+        return new YamlTree(place, null, null, others);
+    }
+
+    /**
+     * A copy with other texts and keys, at the same positions.
+     *
+     * @param path the keys above this value
+     * @param change gets the keys above a text or key, and that text or key
+     */
+    YamlTree rewritten(List<String> path, BiFunction<List<String>, String, String> change) {
+        if (items != null) {
+            return new YamlTree(
+                    place,
+                    null,
+                    items.stream().map(item -> item.rewritten(path, change)).toList(),
+                    null);
+        } else if (fields == null) {
+            return new YamlTree(place, change.apply(path, text), null, null);
+        }
+        Map<String, Field> others = new LinkedHashMap<>();
+        fields.forEach((key, field) -> {
+            List<String> below = new ArrayList<>(path);
+            below.add(key);
+            others.put(
+                    change.apply(path, key),
+                    new Field(field.key(), field.value().rewritten(below, change)));
+        });
         return new YamlTree(place, null, null, others);
     }
 

@@ -11,6 +11,7 @@ import dev.regente.sim.core.Simulation;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.core.World;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,10 +81,10 @@ public final class RunTrace implements Checker {
 
     private void write(JsonLine line) {
         if (out != null) {
-            out.accept(line.toString());
+            out.accept(TraceLabels.show(line.toString(), NodeLabels.of(scenario)));
         }
         if (brief != null) {
-            brief.accept(line.without("vector").toString());
+            brief.accept(TraceLabels.show(line.without("vector").toString(), NodeLabels.of(scenario)));
         }
     }
 

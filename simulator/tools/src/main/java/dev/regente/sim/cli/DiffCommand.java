@@ -5,12 +5,13 @@ import dev.regente.sim.causality.RunDiff;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -35,20 +36,27 @@ final class DiffCommand extends SimSubcommand {
         if (show < 0) {
             throw new IllegalArgumentException("--show is 0 or more, not " + show);
         }
-        RunDiff diff = new RunDiff(log(first), log(second));
-        PrintWriter out = out();
+        RunFile one = load(first);
+        RunFile other = load(second);
+        NodeLabels labels = NodeLabels.of(one.scenario());
+        if (!labels.equals(NodeLabels.of(other.scenario()))) {
+            throw new IllegalArgumentException(
+                    "one run counts its nodes from 0 and the other from 1; give both scenarios cluster.from-zero: true");
+        }
+        RunDiff diff = new RunDiff(log(one), log(other));
+        Consumer<String> out = line -> out().println(labels.text(line));
         if (!diff.nodesOfOne().isEmpty()) {
-            out.println("left aside, because only one of the two has them: " + String.join(", ", diff.nodesOfOne()));
+            out.accept("left aside, because only one of the two has them: " + String.join(", ", diff.nodesOfOne()));
         }
         Optional<RunDiff.Divergence> divergence = diff.first();
         if (divergence.isEmpty()) {
-            out.println("the same events, with the same causes");
+            out.accept("the same events, with the same causes");
             return HELD;
         }
         RunDiff.Divergence at = divergence.get();
-        out.println(at.same() + " events are the same in both; then they part on " + at.place() + ":");
-        out.println("  A " + number(at.here()) + at.lineHere());
-        out.println("  B " + number(at.there()) + at.lineThere());
+        out.accept(at.same() + " events are the same in both; then they part on " + at.place() + ":");
+        out.accept("  A " + number(at.here()) + at.lineHere());
+        out.accept("  B " + number(at.there()) + at.lineThere());
         only("A", diff.onlyInFirst(), out);
         only("B", diff.onlyInSecond(), out);
         return VIOLATED;
@@ -58,16 +66,15 @@ final class DiffCommand extends SimSubcommand {
         return event < 0 ? "       " : String.format(Locale.ROOT, "%6d ", event);
     }
 
-    private void only(String name, List<RunDiff.Single> singles, PrintWriter out) {
-        out.println("only in " + name + ": " + singles.size() + " events");
-        singles.stream().limit(show).forEach(each -> out.println("    " + number(each.event()) + each.line()));
+    private void only(String name, List<RunDiff.Single> singles, Consumer<String> out) {
+        out.accept("only in " + name + ": " + singles.size() + " events");
+        singles.stream().limit(show).forEach(each -> out.accept("    " + number(each.event()) + each.line()));
         if (singles.size() > show && show > 0) {
-            out.println("           ... (--show N for more)");
+            out.accept("           ... (--show N for more)");
         }
     }
 
-    private static EventsByNode log(Path file) throws IOException {
-        RunFile recorded = load(file);
+    private static EventsByNode log(RunFile recorded) {
         EventsByNode log = new EventsByNode();
         Replay.of(new ScenarioRun(recorded.scenario()), recorded, List.of(log));
         return log;

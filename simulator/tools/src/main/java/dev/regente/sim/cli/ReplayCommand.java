@@ -119,7 +119,7 @@ final class ReplayCommand extends SimSubcommand {
             while (!reached && run.step()) {
                 reached = place.test(run);
                 if (!reached) {
-                    tail.accept(StepConsole.line(run.last()));
+                    tail.accept(StepConsole.line(run));
                 }
             }
             tail.lines().forEach(out::println);

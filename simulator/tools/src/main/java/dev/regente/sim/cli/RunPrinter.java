@@ -5,6 +5,7 @@ import dev.regente.sim.property.Expectations;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Expect;
 import dev.regente.sim.scenario.Fault;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.SimilarWord;
 import dev.regente.sim.scenario.Units;
@@ -14,6 +15,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Prints the result of a run, for people. */
@@ -23,6 +26,7 @@ final class RunPrinter {
     static void print(ScenarioRun.Outcome outcome, PrintWriter out) {
         head(outcome, out);
         figures(outcome, out);
+        verdict(outcome, Optional.empty(), out);
     }
 
     static void head(ScenarioRun.Outcome outcome, PrintWriter out) {
@@ -38,18 +42,28 @@ final class RunPrinter {
 
     static void figures(ScenarioRun.Outcome outcome, PrintWriter out) {
         outcome.traffic().byType().forEach((type, count) -> out.printf("  %-18s %s%n", type, count));
-        outcome.report().forEach((key, value) -> figure(key, value, out));
-        outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), out));
-        withoutEffect(outcome.scenario()).forEach(out::println);
+        NodeLabels.of(outcome.scenario()).report(outcome.report()).forEach((key, value) -> figure(key, value, out));
+    }
+
+    /**
+     * Prints what was broken and what held.
+     *
+     * @param problem what is wrong with the election's result although no claim is broken, such as that nobody leads
+     */
+    static void verdict(ScenarioRun.Outcome outcome, Optional<String> problem, PrintWriter out) {
+        NodeLabels labels = NodeLabels.of(outcome.scenario());
+        Consumer<String> print = line -> out.println(labels.text(line));
+        outcome.scenario().faults().forEach(fault -> warnIfUnmatched(fault, outcome.traffic(), labels, out));
+        withoutEffect(outcome.scenario()).forEach(print);
         outcome.missedFaults().stream()
                 .filter(missed -> missed.fault().atNanos() <= outcome.virtualNanos()) // later ones are named above
                 .forEach(missed ->
-                        out.println("did not happen: " + missed.fault().text() + "; " + missed.why()));
-        outcome.findings().forEach(finding -> out.println("found: " + finding));
-        outcome.violations().forEach(violation -> out.println("VIOLATED: " + violation));
-        print(outcome.expectations(), out);
+                        print.accept("did not happen: " + missed.fault().text() + "; " + missed.why()));
+        outcome.findings().forEach(finding -> print.accept("found: " + finding));
+        outcome.violations().forEach(violation -> print.accept("VIOLATED: " + violation));
+        print(outcome.expectations(), print);
         if (outcome.held()) {
-            out.println("all held");
+            out.println("all held" + problem.map(text -> ", but " + text).orElse(""));
         }
     }
 
@@ -80,18 +94,18 @@ final class RunPrinter {
         return parts.reduce((one, next) -> one + ", " + next).orElse("none");
     }
 
-    static void print(List<Expectations.Result> expectations, PrintWriter out) {
-        expectations.forEach(each -> out.println((each.held() ? "as expected: " : "NOT AS EXPECTED: ") + each.text()));
+    static void print(List<Expectations.Result> expectations, Consumer<String> print) {
+        expectations.forEach(each -> print.accept((each.held() ? "as expected: " : "NOT AS EXPECTED: ") + each.text()));
     }
 
     /** Warns if a fault matches a message type that was never sent, which is mostly a typing error. */
-    private static void warnIfUnmatched(Fault fault, Traffic traffic, PrintWriter out) {
+    private static void warnIfUnmatched(Fault fault, Traffic traffic, NodeLabels labels, PrintWriter out) {
         if (fault instanceof Fault.Match match && match.messages().type() != null) {
             String type = match.messages().type();
             List<String> sent = List.copyOf(traffic.byType().keySet());
             if (sent.stream().noneMatch(type::equalsIgnoreCase)) {
-                out.println("match " + match.messages() + " struck nothing: no " + type + " was sent"
-                        + SimilarWord.hint(type, sent));
+                out.println("match " + labels.numbersIn(match.messages().toString()) + " struck nothing: no " + type
+                        + " was sent" + SimilarWord.hint(type, sent));
             }
         }
     }

@@ -8,12 +8,20 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.stats.RunReport;
+import dev.regente.sim.textbook.Answer;
+import dev.regente.sim.textbook.AnswerRecorder;
+import dev.regente.sim.textbook.Captions;
+import dev.regente.sim.textbook.RoundRecorder;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +40,9 @@ final class RunScenarioCommand extends SimSubcommand {
 
     @Mixin
     private ViewOptions view = new ViewOptions();
+
+    @Mixin
+    private RoundOptions byRound = new RoundOptions();
 
     @Option(names = "--failures", paramLabel = "DIR", description = "Where failing runs are kept (${DEFAULT-VALUE}).")
     private Path failures = Path.of("regente-failures");
@@ -57,22 +68,40 @@ final class RunScenarioCommand extends SimSubcommand {
         }
         PrintWriter out = out();
         ScenarioRun run = new ScenarioRun(scenario);
+        byRound.check(scenario, "-".equals(json));
         warn(scenario);
         warnOfOrder(scenario);
         Choices choices = Choices.seeded(scenario.seed());
         Timeline timeline = new Timeline(scenario);
+        RoundRecorder rounds = byRound.isGiven() ? new RoundRecorder(scenario) : null;
+        AnswerRecorder answers =
+                byRound.isGiven() || AnswerRecorder.isExercise(scenario) ? new AnswerRecorder(scenario) : null;
         ScenarioRun.Outcome outcome = view.watch(scenario, out, watchers -> {
             List<Checker> all = new ArrayList<>(watchers);
-            all.add(timeline);
+            Stream.of(timeline, rounds, answers).filter(Objects::nonNull).forEach(all::add);
             return run.run(choices, all);
         });
+        Answer answer = answers == null ? null : answers.answer();
         if (json != null) {
-            writeJson(json, RunReport.of(outcome));
+            Map<String, Object> report = RunReport.of(outcome);
+            if (answer != null) {
+                report.put("answer", answer.report());
+            }
+            writeJson(json, report);
         }
         if (!"-".equals(json)) {
             RunPrinter.head(outcome, out);
-            timeline.print(out);
+            if (rounds == null || !byRound.tell(rounds.rounds(), out)) {
+                timeline.print(out);
+            }
             RunPrinter.figures(outcome, out);
+            if (answer != null) {
+                byRound.captions().answer(answer).forEach(out::println);
+            }
+            RunPrinter.verdict(outcome, Optional.ofNullable(answer).flatMap(new Captions(false)::problem), out);
+        }
+        if (rounds != null) {
+            byRound.draw(rounds.rounds(), err());
         }
         if (record != null) {
             RunFiles.save(RunFile.of(run, outcome), record);

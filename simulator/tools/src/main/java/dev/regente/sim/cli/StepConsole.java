@@ -7,6 +7,7 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.replay.Branch;
 import dev.regente.sim.run.Stepper;
+import dev.regente.sim.scenario.NodeLabels;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -68,20 +69,24 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
 
     /** Prints the current event and its violations. */
     static void show(Stepper run, PrintWriter out) {
-        out.println(line(run.last()));
-        run.broken().forEach(each -> out.println("BROKEN: " + each));
+        out.println(line(run));
+        run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
     }
 
     /** Returns an event with its number. */
-    static String line(Occurrence event) {
+    static String line(Stepper run) {
+        Occurrence event = run.last();
         return String.format(
-                Locale.ROOT, "%6d %s", event.index(), Trace.line(event).strip());
+                Locale.ROOT,
+                "%6d %s",
+                event.index(),
+                run.labels().text(Trace.line(event).strip()));
     }
 
     /** Prints the violations and expectations that are known only at the end of a run. */
     static void showEnd(Stepper run, PrintWriter out) {
-        run.broken().forEach(each -> out.println("BROKEN: " + each));
-        RunPrinter.print(run.expectations(), out);
+        run.broken().forEach(each -> out.println(run.labels().text("BROKEN: " + each)));
+        RunPrinter.print(run.expectations(), line -> out.println(run.labels().text(line)));
     }
 
     private void choices() {
@@ -91,18 +96,23 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
 
     private void state(String text) {
         String number = text.startsWith("n") ? text.substring(1) : text;
-        if (!number.matches("[1-9][0-9]{0,8}")
-                || !run.simulation().nodes().contains(NodeId.of(Integer.parseInt(number)))) {
+        NodeLabels labels = run.labels();
+        NodeId node = run.simulation().nodes().stream()
+                .filter(each -> number.equals("" + labels.label(each)))
+                .findFirst()
+                .orElse(null);
+        if (node == null) {
             out.println("s needs a node's number, like s 1; there is "
-                    + run.simulation().nodes().stream().limit(20).toList());
+                    + labels.text(
+                            run.simulation().nodes().stream().limit(20).toList().toString()));
             return;
         }
-        NodeId node = NodeId.of(Integer.parseInt(number));
+
         Map<String, String> now = flatten(run.state(node));
         Map<String, String> before = flatten(run.stateBefore(node));
         Map<String, String> change = FlatState.change(before, now);
-        out.println(
-                node + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
+        out.println("n" + number
+                + (now.isEmpty() ? " has not started" : run.simulation().isUp(node) ? ":" : " is down; it was:"));
         now.forEach((path, value) -> out.println((change.containsKey(path) ? "* " : "  ") + path + " = " + value
                 + (change.containsKey(path) && before.containsKey(path) ? "   (was " + before.get(path) + ")" : "")));
         change.forEach((path, value) -> {
@@ -112,10 +122,12 @@ record StepConsole(Stepper run, BufferedReader in, PrintWriter out) {
         });
     }
 
-    private static Map<String, String> flatten(Map<String, Value> parts) {
+    private Map<String, String> flatten(Map<String, Value> parts) {
         Map<String, String> flat = new TreeMap<>();
         parts.forEach((part, state) -> FlatState.of(state)
-                .forEach((path, value) -> flat.put(parts.size() == 1 ? path : part + "." + path, value)));
+                .forEach((path, value) -> flat.put(
+                        parts.size() == 1 ? path : part + "." + path,
+                        run.labels().state(path, value))));
         return flat;
     }
 }

@@ -9,6 +9,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -29,6 +30,7 @@ final class Timeline implements Checker {
     private record Line(long atNanos, String text) {}
 
     private final boolean majority;
+    private final NodeLabels labels;
     private final List<Line> lines = new ArrayList<>();
     private final Set<NodeId> leaders = new TreeSet<>();
     private final Map<NodeId, Long> leases = new TreeMap<>(); // the end of each lease, on the node's own clock
@@ -38,6 +40,7 @@ final class Timeline implements Checker {
     private int omitted;
 
     Timeline(Scenario scenario) {
+        labels = NodeLabels.of(scenario);
         String algorithm = scenario.cluster().algorithm();
         majority = algorithm.equals("raft-like")
                 || algorithm.equals("view-change")
@@ -99,13 +102,13 @@ final class Timeline implements Checker {
     private String otherLeaders(Occurrence o, World world) {
         List<String> others = leaders.stream()
                 .filter(each -> !each.equals(o.node()) && leads(o, each, world))
-                .map(Timeline::number)
+                .map(this::number)
                 .toList();
         return others.isEmpty() ? "" : ", beside " + String.join(" and ", others);
     }
 
-    private static String number(NodeId node) {
-        return "node " + node.number();
+    private String number(NodeId node) {
+        return "node " + labels.label(node);
     }
 
     private void addLine(Occurrence o, String text) {
@@ -144,14 +147,14 @@ final class Timeline implements Checker {
                     o,
                     split
                             ? "the network splits: "
-                                    + now.stream().map(Timeline::numbers).toList()
+                                    + now.stream().map(this::numbers).toList()
                             : "all hear each other again");
         }
         groups = now;
     }
 
-    private static List<Integer> numbers(List<NodeId> nodes) {
-        return nodes.stream().map(NodeId::number).sorted().toList();
+    private List<Integer> numbers(List<NodeId> nodes) {
+        return nodes.stream().map(labels::label).sorted().toList();
     }
 
     void print(PrintWriter out) {

@@ -3,6 +3,7 @@ package dev.regente.sim.cli;
 import dev.regente.sim.core.Checker;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.view.TraceFile;
 import dev.regente.sim.view.ViewFiles;
@@ -54,7 +55,8 @@ final class ViewOptions {
         try (ViewFiles files = new ViewFiles(scenario, html, file)) {
             List<Checker> watchers = new ArrayList<>(files.watchers());
             if (printed) {
-                watchers.add(new Trace(out::println));
+                watchers.add(
+                        new Trace(line -> out.println(NodeLabels.of(scenario).text(line))));
             }
             ScenarioRun.Outcome outcome = run.apply(watchers);
             files.end(outcome);

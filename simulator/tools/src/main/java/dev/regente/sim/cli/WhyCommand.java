@@ -2,6 +2,7 @@ package dev.regente.sim.cli;
 
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.stats.Interval;
 import dev.regente.sim.why.FailureCurve;
 import java.io.IOException;
@@ -76,7 +77,7 @@ final class WhyCommand extends SimSubcommand {
                     curve.before().event(),
                     100 * curve.before().share(),
                     100 * curve.after().share(),
-                    curve.critical());
+                    NodeLabels.of(recorded.scenario()).text(curve.critical()));
         }
         if (curve.always() >= 0) {
             out.println(

@@ -1,6 +1,7 @@
 package dev.regente.sim.files;
 
 import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.paper.TextbookBully;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import dev.regente.sim.scenario.ScenarioSetting;
@@ -16,6 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -148,11 +150,16 @@ public record ScenarioSource(String name, String text, DataFolder files) {
             warnings.add(name + " ignores " + String.join(", ", ignored)
                     + "; only bully, ring, random and database, with a heartbeat, know this");
         }
+        boolean onlyForm = cluster.algorithm().equals("bully")
+                && cluster.heartbeatNanos() == 0
+                && cluster.settings().keySet().equals(Set.of(TextbookBully.FORM));
         if (!cluster.settings().isEmpty()
+                && !onlyForm
                 && !cluster.algorithm().equals("raft-like")
                 && !Algorithms.namesOwnKernel(cluster)) {
             warnings.add(name
-                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) know them");
+                    + " ignores settings; only raft-like and kernels of your own (class:..., process:...) know them,"
+                    + " and bully without heartbeat knows form");
         }
         return warnings;
     }

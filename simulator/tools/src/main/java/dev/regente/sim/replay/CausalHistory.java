@@ -9,6 +9,7 @@ import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.NodeLabels;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,11 +40,12 @@ public final class CausalHistory {
     public static List<String> of(SystemUnderTest system, RunFile file, String property) {
         CausalHistory history =
                 new CausalHistory(new ScenarioRun(system, file.scenario()), Choices.replay(file.choices()));
-        return Stream.concat(history.outcome.violations().stream(), history.outcome.findings().stream())
+        List<String> lines = Stream.concat(history.outcome.violations().stream(), history.outcome.findings().stream())
                 .filter(each -> each.property().equals(property))
                 .findFirst()
                 .map(each -> history.story.of(each.node(), each.toString(), each.detail()))
                 .orElseGet(() -> history.story.of(null, "not as expected: " + property, ""));
+        return lines.stream().map(NodeLabels.of(file.scenario())::text).toList();
     }
 
     /**

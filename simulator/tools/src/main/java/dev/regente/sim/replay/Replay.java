@@ -9,6 +9,7 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.RunTrail;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,7 +50,8 @@ public final class Replay {
 
     /** Repeats a run with this system. */
     public static Result of(ScenarioRun run, RunFile file, Consumer<String> trace) {
-        return of(run, file, List.of(new Trace(trace)));
+        NodeLabels labels = NodeLabels.of(file.scenario());
+        return of(run, file, List.of(new Trace(line -> trace.accept(labels.text(line)))));
     }
 
     /** Repeats a run with this system, observed by these checkers. */

@@ -5,6 +5,7 @@ import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.RunFile;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun.Purpose;
+import dev.regente.sim.scenario.NodeLabels;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class RunReport {
         if (version != null) {
             report.put("regente", version);
         }
-        return report;
+        return NodeLabels.of(outcome.scenario()).report(report);
     }
 
     /** Creates a map from alternating keys and values, in this order. */

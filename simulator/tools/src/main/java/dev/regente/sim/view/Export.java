@@ -2,6 +2,7 @@ package dev.regente.sim.view;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.recording.MessageLabel;
 import dev.regente.sim.trace.CausalClocks;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -34,9 +35,6 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
     /** The maximum number of messages and notes in a diagram; a larger one is not readable. */
     static final int MAX_LINES = 2_000;
 
-    private static final Set<String> QUIET_TYPES =
-            Set.of("HEARTBEAT", "ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK");
-
     /**
      * Returns the converted text.
      *
@@ -56,7 +54,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         List<ObjectNode> events = trace.events().stream()
                 .filter(event -> event.path("at").asLong() >= fromNanos
                         && event.path("at").asLong() <= toNanos
-                        && shown.contains(event.path("node").asInt()))
+                        && shown.contains(event.path("node").asInt(-1)))
                 .toList();
         if (events.isEmpty()) {
             throw new IllegalArgumentException("nothing happened there: widen --from, --to or --nodes");
@@ -139,7 +137,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
             if (!message.isMissingNode() && shows(message, nodes, "from")) {
                 boolean received = event.path("kind").asText().equals("received");
                 String arrow = received ? notation.message() : notation.lost();
-                part.append(arrow.formatted(message.path("from").asInt(), node, type(message)));
+                part.append(arrow.formatted(message.path("from").asInt(), node, label(message)));
             }
             String note = note(event);
             if (!note.isEmpty()) {
@@ -150,7 +148,7 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
                 if (lost
                         && shows(sent, nodes, "to")
                         && sentHere.add(sent.path("id").asText())) {
-                    part.append(notation.lost().formatted(node, sent.path("to").asInt(), type(sent)));
+                    part.append(notation.lost().formatted(node, sent.path("to").asInt(), label(sent)));
                 }
             }
             lines += (int) part.chars().filter(c -> c == '\n').count();
@@ -168,13 +166,15 @@ public record Export(Format format, long fromNanos, long toNanos, Set<Integer> n
         return out.append(notation.end()).toString();
     }
 
-    private static String type(JsonNode message) {
-        return plain(message.path("type").asText());
+    private static String label(JsonNode message) {
+        return plain(MessageLabel.of(
+                        message.path("type").asText(), message.path("text").asText())
+                .toString());
     }
 
     private boolean shows(JsonNode message, List<Integer> nodes, String otherEnd) {
         return nodes.contains(message.path(otherEnd).asInt())
-                && (quiet || !QUIET_TYPES.contains(message.path("type").asText()));
+                && (quiet || !MessageLabel.isRoutine(message.path("type").asText()));
     }
 
     /** Returns the notices, the explanations and the faults of an event. */

@@ -51,6 +51,9 @@ public final class PlaygroundPage {
             "playground-actions.js",
             "playground-details.js",
             "playground-dialogs.js",
+            "textbook-words.js",
+            "textbook-exercise.js",
+            "textbook.js",
             "playground.js");
 
     private PlaygroundPage() {}
@@ -70,6 +73,10 @@ public final class PlaygroundPage {
             }
             return page("Playground", head, "", packed(script));
         }
+    }
+
+    private static String packed(String text) throws IOException {
+        return packed(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static String packed(InputStream script) throws IOException {
@@ -95,16 +102,11 @@ public final class PlaygroundPage {
                 List.of(
                         ViewerPage.escape(title),
                         head,
-                        ViewerPage.resource("playground.css"),
+                        ViewerPage.resource("playground.css") + ViewerPage.resource("textbook.css"),
                         ViewerPage.escape(token),
-                        data(scenarios.toString()),
-                        packed(new ByteArrayInputStream(ViewerPage.frame().getBytes(StandardCharsets.UTF_8))),
+                        packed(scenarios.toString()),
+                        packed(ViewerPage.frame()),
                         engine,
-                        SCRIPTS.stream().map(ViewerPage::resource).collect(Collectors.joining("\n"))));
-    }
-
-    /** Escapes JSON for HTML. */
-    private static String data(String json) {
-        return json.replace("<", "\\u003c");
+                        SCRIPTS.stream().map(ViewerPage::script).collect(Collectors.joining("\n"))));
     }
 }

@@ -75,7 +75,7 @@ public final class ViewerPage implements AutoCloseable {
 
     private static String page(String title, String trace) {
         StringBuilder scripts = new StringBuilder();
-        SCRIPTS.forEach(name -> scripts.append(resource(name)).append('\n'));
+        SCRIPTS.forEach(name -> scripts.append(script(name)).append('\n'));
         String html = resource("viewer.html");
         // the trace is last, so it is not searched for marks
         return fill(
@@ -110,6 +110,11 @@ public final class ViewerPage implements AutoCloseable {
 
     static String resource(String name) {
         return Resources.text(ViewerPage.class, name);
+    }
+
+    /** Returns a script without its indentation, empty lines and documentation comments, which are a seventh of it. */
+    static String script(String name) {
+        return resource(name).replaceAll("(?ms)^ */\\*\\*.*?\\*/$", "").replaceAll("(?m)^\\s+", "");
     }
 
     @Override

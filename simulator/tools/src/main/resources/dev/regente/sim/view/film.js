@@ -72,8 +72,8 @@ class Film {
       this.head = line;
       this.nodes = line.nodes;
       this.countdowns = new Countdowns(line);
-      this.database = line.algorithm === "database" && line.origin === "simulation" ? line.nodes.at(-1) : 0; // the node that is one
-      for (const id of line.nodes) this.courses.set(id, [{at: -1, up: false, paused: false, role: "down", term: 0, leader: 0, votes: !line.voters || line.voters.includes(id)}]);
+      this.database = line.algorithm === "database" && line.origin === "simulation" ? line.nodes.at(-1) : null; // the node that is one
+      for (const id of line.nodes) this.courses.set(id, [{at: -1, up: false, paused: false, role: "down", term: 0, leader: null, votes: !line.voters || line.voters.includes(id)}]);
     } else if (line.violation) this.found.push({at: line.at / 1e6, property: line.violation, detail: line.detail, finding: !!line.finding, event: line.event});
     else if (line.end !== undefined) {
       this.end = Math.max(line.end / 1e6, this.at[this.at.length - 1] || 0);
@@ -116,7 +116,7 @@ class Film {
   }
 
   send(from, sent, at) {
-    const flight = {id: sent.id, from, to: sent.to, type: sent.type, text: sent.text, quiet: this.isQuiet(sent, from, sent.to), at, until: Infinity, lost: sent.fate === "lost" || sent.fate === "cut"};
+    const flight = {id: sent.id, from, to: sent.to, type: sent.type, label: Film.label(sent), text: sent.text, quiet: this.isQuiet(sent, from, sent.to), at, until: Infinity, lost: sent.fate === "lost" || sent.fate === "cut"};
     if (flight.lost) flight.until = at + this.usual;
     else if (this.open.has(sent.id)) this.open.get(sent.id).push(flight);
     else this.open.set(sent.id, [flight]);
@@ -143,13 +143,13 @@ class Film {
     if (!course) return;
     // the traces of real nodes may begin in the middle of a run: a node that does not start there was already up
     const ranBefore = /^nodes?$/.test(this.head.origin) && course.length === 1 && !course[0].up && e.kind !== "started";
-    if (ranBefore) course[0] = {...course[0], up: true, role: e.role || "seeking", term: e.term || 0, leader: e.leader || 0};
+    if (ranBefore) course[0] = {...course[0], up: true, role: e.role || "seeking", term: e.term || 0, leader: e.leader ?? null};
     const last = course[course.length - 1], now = {...last, at};
     if (e.kind === "started") { now.up = true; now.paused = false; if (now.role === "down") now.role = "seeking"; }
     if (e.kind === "crashed" || e.kind === "stopped") { now.up = false; now.paused = false; now.role = "down"; }
     if (e.kind === "paused") now.paused = true;
     if (e.kind === "resumed") now.paused = false;
-    if (e.role !== undefined) { now.role = e.role; now.term = e.term || 0; now.leader = e.leader || 0; }
+    if (e.role !== undefined) { now.role = e.role; now.term = e.term || 0; now.leader = e.leader ?? null; }
     const voters = Explained.voters(e);
     if (voters) now.votes = voters.includes(e.node);
     if (["up", "paused", "role", "term", "leader", "votes"].some(key => now[key] !== last[key])) course.push(now);
@@ -208,6 +208,12 @@ class Film {
     return low - 1;
   }
 
+  /** Returns the type of a message, with the id and the list that it carries round a textbook's ring. */
+  static label({type, text}) {
+    const [, node = "", ids = ""] = /RingMessage\[.*node=(?:n(\d+)|null), ids=\[([^\]]*)\]/.exec(text) || [];
+    return [type, node, ids && "[" + ids.replace(/[n ]/g, "") + "]"].filter(part => part).join(" ");
+  }
+
   /** Returns the state of a node: {up, paused, role, term, leader, votes, leads}. */
   node(id, time) {
     const course = this.courses.get(id), now = course[Math.max(0, Film.last(course, time))];
@@ -237,7 +243,7 @@ class Film {
       const gone = time - flight.at, whole = Math.min(flight.until, Math.max(this.end, flight.at + usual)) - flight.at || 1e-9;
       if (flight.at > time || gone > whole + (flight.lost ? usual * 0.7 : 0)) return;
       const progress = Math.min(1, gone / whole) * (flight.lost ? flight.share || 0.55 : 1);
-      seen.push({id: flight.id, from: flight.from, to: flight.to, type: flight.type, quiet: flight.quiet, flight, progress,
+      seen.push({id: flight.id, from: flight.from, to: flight.to, type: flight.type, label: flight.label, quiet: flight.quiet, flight, progress,
         kind: flight.lost && gone >= whole ? "lost" : flight.quiet ? "heartbeat" : "election", broken: flight.lost ? Math.max(0, (gone - whole) / (usual * 0.7)) : 0});
     };
     for (let k = Film.last(this.flights, time); k >= 0 && this.flights[k].at > time - 10 * usual; k--) look(this.flights[k]);

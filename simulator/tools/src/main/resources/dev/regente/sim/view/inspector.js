@@ -65,7 +65,7 @@ class Inspector {
     const reason = elected ? new Story(t).why(i, t.lane[i]) : "";
     if (reason) out.append(el("div", "why", reason));
     for (const v of t.violations) {
-      if (v.index === i) out.append(el("div", v.finding ? "fact" : "bad", Words.get(v.finding ? "finding" : "violated") + ": " + v.violation + (v.node ? " (n" + v.node + ")" : "") + " · " + Words.detail(v)));
+      if (v.index === i) out.append(el("div", v.finding ? "fact" : "bad", Words.get(v.finding ? "finding" : "violated") + ": " + v.violation + (v.node !== undefined ? " (n" + v.node + ")" : "") + " · " + Words.detail(v)));
     }
     if (e.threw) out.append(el("div", "bad", Words.get("threw") + ": " + e.threw));
     if (e.message) {

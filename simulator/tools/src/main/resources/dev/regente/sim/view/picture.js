@@ -318,7 +318,7 @@ class Picture extends Marks {
       x.fillText(Words.get("others", this.together.length), 12, y - 6, Picture.GUTTER - 16);
       x.font = "11px system-ui, sans-serif";
       x.fillStyle = c.dim;
-      if (leader) x.fillText(Words.get("follow") + " n" + leader, 12, y + 9, Picture.GUTTER - 16);
+      if (Number.isInteger(leader)) x.fillText(Words.get("follow") + " n" + leader, 12, y + 9, Picture.GUTTER - 16);
     }
   }
 

@@ -5,7 +5,7 @@ class PlaygroundDialogs {
 
   constructor(page) {
     this.page = page;
-    this.bundled = JSON.parse(document.getElementById("bundled").textContent || "{}");
+    this.bundled = Sharing.bundled;
   }
 
   button(parent, text, how, small) {

@@ -61,6 +61,9 @@ class Engine {
   /** Parses a scenario that the reader typed: {yaml, name} or {problem}. */
   describe(yaml) { return this.last = this.last.catch(() => {}).then(() => this.call("describe", yaml)); }
 
+  /** Runs an exercise of the textbook mode, which does not touch the open run: {rounds, answer}, {figure} or {problem}. */
+  exercise(request) { return this.call("act", {do: "exercise", ...request}); }
+
   inTurn(call, anew) {
     return this.last = this.last.catch(() => {}).then(async () => {
       const state = await call();

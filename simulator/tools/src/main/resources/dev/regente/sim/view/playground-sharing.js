@@ -3,6 +3,9 @@ const Sharing = {
   /** The original source of the page. */
   page: "",
 
+  /** The texts of the bundled scenarios, by name. */
+  bundled: {},
+
   start() { Sharing.page = "<!DOCTYPE html>\n" + document.documentElement.outerHTML; },
 
   /** Returns the run in the link or in the page; null if there is none. "?scenario=NAME" names a scenario. */
@@ -16,7 +19,7 @@ const Sharing = {
 
   /** Returns a bundled scenario, or a file in the folder "scenarios" beside the page. */
   async scenario(name) {
-    const bundled = JSON.parse(document.getElementById("bundled").textContent);
+    const {bundled} = Sharing;
     if (Object.hasOwn(bundled, name)) return bundled[name];
     const file = /^[\w-]+$/.test(name) && location.protocol !== "file:" ? await fetch("scenarios/" + name + ".yaml") : null;
     if (!file || !file.ok) throw new Error(Words.fill(Words.get("playground").noScenario, [name]));

@@ -77,7 +77,7 @@ Words.all.en.playground = {
   noEngine: "This page was made without its simulator.", elsewhere: "The run went on in another window. This is where it stands.",
   unreadable: "This is neither a scenario nor a run.", busy: "Computing…", failed: "That did not work: {0}",
   help: "Help", helpText: "Every node runs a real election program, the same that runs in production; time, network and crashes are simulated. A crown marks who leads. Colours tell who follows whom. A thin dashed ring marks a node without a vote. A gold arc is what is left of a lease, a grey one of a timeout. Red is lost. Elections are shown slowly, waiting passes faster.",
-  keys: [["Space", "play, pause"], ["← →", "step back, step on"], ["Page ↑ ↓, clicker", "to what happened before, to what happens next"], ["1 … 9", "choose a node"], ["Tab, arrows, Enter", "go to the nodes, choose one"], ["h", "mend the network"], ["u", "undo"], ["+ −", "faster, slower"], ["d", "details: lanes, causes, states"], ["t", "show or hide what the nodes think"], ["f", "full screen"], ["l", "Português"], ["?", "this list"]],
+  keys: [["Space", "play, pause"], ["← →", "step back, step on"], ["Page ↑ ↓, clicker", "to what happened before, to what happens next"], ["1 … 9", "choose a node"], ["Tab, arrows, Enter", "go to the nodes, choose one"], ["h", "mend the network"], ["u", "undo"], ["+ −", "faster, slower"], ["d", "details: lanes, causes, states"], ["t", "show or hide what the nodes think"], ["b", "textbook mode"], ["f", "full screen"], ["l", "Português"], ["?", "this list"]],
   challengesTitle: "Challenges",
   challenges: {
     "two-leaders": ["Make two nodes lead at once", "The textbook's algorithm, and a network that you may disturb."],
@@ -177,7 +177,7 @@ Words.all.pt.playground = {
   noEngine: "Esta página foi feita sem o simulador.", elsewhere: "A execução seguiu em outra janela. É aqui que ela está.",
   unreadable: "Isto não é um cenário nem uma execução.", busy: "Calculando…", failed: "Não funcionou: {0}",
   help: "Ajuda", helpText: "Cada nó roda um programa de eleição de verdade, o mesmo que roda em produção; o tempo, a rede e as quedas são simulados. Uma coroa marca quem lidera. As cores dizem quem segue quem. Um anel fino e tracejado marca um nó sem voto. Um arco dourado é o que resta de uma concessão; um cinza, de um timeout. Vermelho é perdido. Eleições são mostradas devagar, a espera passa mais depressa.",
-  keys: [["Espaço", "continuar, parar"], ["← →", "um passo atrás, um passo adiante"], ["Page ↑ ↓, controle", "ao que aconteceu antes, ao que acontece depois"], ["1 … 9", "escolher um nó"], ["Tab, setas, Enter", "ir aos nós, escolher um"], ["h", "consertar a rede"], ["u", "desfazer"], ["+ −", "mais rápido, mais devagar"], ["d", "detalhes: raias, causas, estados"], ["t", "mostrar ou esconder o que os nós pensam"], ["f", "tela cheia"], ["l", "English"], ["?", "esta lista"]],
+  keys: [["Espaço", "continuar, parar"], ["← →", "um passo atrás, um passo adiante"], ["Page ↑ ↓, controle", "ao que aconteceu antes, ao que acontece depois"], ["1 … 9", "escolher um nó"], ["Tab, setas, Enter", "ir aos nós, escolher um"], ["h", "consertar a rede"], ["u", "desfazer"], ["+ −", "mais rápido, mais devagar"], ["d", "detalhes: raias, causas, estados"], ["t", "mostrar ou esconder o que os nós pensam"], ["b", "modo livro-texto"], ["f", "tela cheia"], ["l", "English"], ["?", "esta lista"]],
   challengesTitle: "Desafios",
   challenges: {
     "two-leaders": ["Faça dois nós liderarem ao mesmo tempo", "O algoritmo do livro, e uma rede que você pode perturbar."],

@@ -9,11 +9,14 @@ class Playground {
     const controls = document.querySelectorAll("body > :is(header, main, footer)");
     controls.forEach(each => { each.inert = true; }); // the keyboard would reach them behind the notice
     try {
-      const page = new Playground(await Engine.start());
+      const engine = await Engine.start();
+      Sharing.bundled = JSON.parse(await RunTrace.unpack(document.getElementById("bundled")));
+      const page = new Playground(engine);
       const found = await Sharing.found();
-      if (found) await page.open(found);
+      if (found && !found.exercise) await page.open(found);
       else if (document.body.dataset.token) await page.open(null);
       else await page.openOwn();
+      if (found?.exercise || new URLSearchParams(location.search).has("textbook")) await page.openTextbook(found);
       loading.hidden = true;
       controls.forEach(each => { each.inert = false; });
       document.addEventListener("keydown", event => page.key(event));
@@ -38,6 +41,7 @@ class Playground {
     this.actions = new ReaderActions(this, this.choices);
     this.dialogs = new PlaygroundDialogs(this);
     this.details = new Details($("details"), () => this.toggleDetails());
+    this.textbook = new Textbook(engine, {onLeave: () => { this.textbook.leave(); this.speak(); }, onLanguage: () => { this.commands.language(); this.textbook.speak(); }});
     this.stage = new Stage($("stage"), {arcs: true, onNode: id => this.actions.chooseNode(id), onMessage: (id, at) => this.actions.chooseMessage(id, at), onLink: (a, b) => this.actions.toggleLink(a, b), onCut: pairs => this.actions.cut(pairs)});
     this.bubbles = new Bubbles(this.stage, [$("heal"), $("undo")]);
     this.thinks = true; // whether the nodes show their thoughts
@@ -59,6 +63,8 @@ class Playground {
 
   /** Opens a scenario, a recorded run or the content of a link: {yaml, choices, run, time, whole}; `scenario` is the one that `yaml` varies; null opens the run of the server. */
   async open(request) {
+    if (request?.exercise) { await this.openTextbook(request); return; }
+    this.textbook.leave();
     const asked = request && {yaml: request.yaml, run: request.run, choices: request.choices, at: Math.round((request.time || 0) * 1e6)};
     const whole = !request || !!request.whole;
     this.say(this.words.busy);
@@ -71,6 +77,13 @@ class Playground {
     if (request && request.challenge) this.run.challenge = true;
     this.begin();
     if (!whole && !request.time) await this.seekAgreement();
+  }
+
+  /** Opens the textbook mode, with the exercise of a link if there is one. */
+  async openTextbook(link) {
+    this.choices.close();
+    this.play(false);
+    await this.textbook.enter(link);
   }
 
   /** Opens the cluster that the choices at the top describe. */
@@ -119,7 +132,7 @@ class Playground {
 
   /** Lets these milliseconds pass on the screen, and shows what has changed. */
   frame(passed) {
-    if (!this.run.course || this.details.open) return;
+    if (!this.run.course || this.details.open || this.textbook.open) return;
     if (this.run.challenge && !this.posed) this.pose();
     const before = performance.now(), {film, course} = this.run;
     if (this.time < film.end && this.$("said").textContent === this.words.over) this.say("");
@@ -310,6 +323,7 @@ class Playground {
     document.querySelectorAll("[data-say]").forEach(element => { element.textContent = words[element.dataset.say]; });
     document.querySelectorAll("[data-name]").forEach(element => { element.title = words[element.dataset.name] || Words.get("signs")[element.dataset.name]; element.setAttribute("aria-label", element.title); });
     $("language").textContent = Words.get("other");
+    $("to-textbook").textContent = this.textbook.words.enter;
     $("to-details").textContent = this.details.open ? words.picture : words.details;
     $("speed").replaceChildren(...Object.keys(words.speeds).sort((a, b) => a - b).map(speed => new Option(words.speeds[speed], speed)));
     $("speed").value = this.speed;
@@ -349,7 +363,7 @@ class Playground {
       thoughts: () => { this.thinks = !this.thinks; this.speak(); },
       theme: () => { this.theme(!(document.documentElement.dataset.theme === "dark")); this.details.speak(); },
       full: () => document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen(),
-      details: () => this.toggleDetails(),
+      details: () => this.toggleDetails(), textbook: () => this.openTextbook(),
     };
   }
 
@@ -388,12 +402,13 @@ class Playground {
   }
 
   key(event) {
+    if (this.textbook.open) { this.textbook.key(event); return; }
     const {target, key} = event, c = this.commands;
     if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector("dialog[open]") || ["TEXTAREA", "SELECT"].includes(target.tagName)) return;
     const slides = target.tagName === "INPUT" && /^(Arrow|Home|End)/.test(key);
     if (slides || target.tagName === "BUTTON" && (key === "Enter" || key === " " && !target.dataset.node)) return; // on a node, Enter opens its menu
     const how = {" ": c.play, ArrowLeft: c.back, ArrowRight: c.on, PageUp: c.chapterBack, PageDown: c.chapterOn, "+": c.faster, "=": c.faster, "-": c.slower,
-      h: c.heal, u: c.undo, d: c.details, f: c.full, l: c.language, s: c.layout, t: c.thoughts, "?": c.help}[key];
+      b: c.textbook, h: c.heal, u: c.undo, d: c.details, f: c.full, l: c.language, s: c.layout, t: c.thoughts, "?": c.help}[key];
     if (/^[1-9]$/.test(key) && this.run.film.nodes.includes(Number(key))) { this.stage.button(Number(key)).focus(); this.actions.chooseNode(Number(key)); } else if (how) how(); else return;
     event.preventDefault();
   }

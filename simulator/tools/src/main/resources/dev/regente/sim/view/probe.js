@@ -22,6 +22,7 @@ const Probe = {
       do: name => view.commands[name](),
       view: name => view.view(name),
       story: () => view.storyPlayer.captions,
+      get player() { return view.storyPlayer; },
       get caption() { return view.storyPlayer.at; },
       select: i => view.select(i),
       search: text => { view.$("search").value = text; view.filter(); return view.list.length; },

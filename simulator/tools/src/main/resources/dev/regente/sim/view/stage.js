@@ -434,7 +434,7 @@ class Stage {
     else { pen.beginPath(); pen.arc(spot.x, spot.y, size, 0, 7); pen.fill(); }
     // hides the label at first, while messages that were sent together overlap
     const visible = pen.globalAlpha * Math.max(0, Math.min(1, (spot.gone - this.r * 0.25) / (this.r * 0.5)));
-    if (few && !beat && !message.quiet && message.type && visible) this.labels.push({text: message.type, x: spot.x, y: spot.y + size * (broken ? 3 + 2 * broken : 2.6), lost, visible});
+    if (few && !beat && !message.quiet && message.type && visible) this.labels.push({text: message.label ?? message.type, x: spot.x, y: spot.y + size * (broken ? 3 + 2 * broken : 2.6), lost, visible});
     pen.globalAlpha = 1;
   }
 

@@ -26,6 +26,7 @@ class StoryPlayer {
       this.film.end = Math.max(this.film.end, this.film.at[this.film.at.length - 1]); // an incomplete trace does not contain its end
     }
     this.trace = trace;
+    this.stage.options.links = Story.RINGS.has(trace.head.algorithm) ? "ring" : "all";
     this.timeline.slider.setAttribute("aria-label", Words.get("time"));
     this.captions = Story.of(trace);
     this.$("chapters").replaceChildren(...this.captions.map((caption, k) => {
@@ -128,9 +129,9 @@ class StoryPlayer {
   show() {
     const {film, time} = this, say = key => Words.get(key);
     const nodes = film.nodes.map(id => {
-      const node = film.node(id, time), follows = node.leader && node.role === "follower" ? node.leader : null;
+      const node = film.node(id, time), follows = node.role === "follower" ? node.leader : null;
       if (id === film.database) return film.databaseAt(time, !node.up ? say("down") : node.paused ? say("paused") : "");
-      const note = !node.up ? say("down") : node.paused ? say("paused") : node.leads ? say("leader") + (node.term ? " · " + say("term") + " " + node.term : "") : follows ? say("follower") + " " + follows : say(node.role === "leader" ? "expired" : "seeking");
+      const note = !node.up ? say("down") : node.paused ? say("paused") : node.leads ? say("leader") + (node.term ? " · " + say("term") + " " + node.term : "") : follows !== null ? say("follower") + " " + follows : say(node.role === "leader" ? "expired" : "seeking");
       return {id, up: node.up, paused: node.paused, leads: node.leads, follows, term: node.term, votes: node.votes, note};
     });
     const before = performance.now();

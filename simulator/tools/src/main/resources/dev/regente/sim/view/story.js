@@ -348,7 +348,7 @@ class Story {
     this.seen.add(v.violation);
     const expected = v.detail?.startsWith("must always hold"); // by the scenario, in its syntax
     const text = Explained.own(this.say.rules, v.violation) || (expected ? this.say.unexpected(ExpectationWords.missed("always " + v.violation)) : this.say.breaks(v.violation));
-    this.add(v.finding ? "finding" : "violation", i, v.node ? [v.node] : [], v.finding ? 2 : 6, text, v.finding || expected ? "" : v.violation + ": " + Words.detail(v));
+    this.add(v.finding ? "finding" : "violation", i, v.node === undefined ? [] : [v.node], v.finding ? 2 : 6, text, v.finding || expected ? "" : v.violation + ": " + Words.detail(v));
   }
 
   end() {

@@ -109,7 +109,7 @@ class RunTrace {
       }
       this.loud[i] = loud ? 1 : 0;
       if (lane >= 0) {
-        if (e.role !== undefined) this.roles[lane].push({from: i, role: e.role, term: e.term || 0, leader: e.leader || 0});
+        if (e.role !== undefined) this.roles[lane].push({from: i, role: e.role, term: e.term || 0, leader: e.leader ?? null});
         if (e.leadUntil !== undefined) this.leases[lane].push({from: i, until: e.leadUntil});
         if (e.kind === "crashed" || e.kind === "paused") { this.close(open, lane, i); open.set(lane, {lane, from: i, to: -1, what: e.kind === "crashed" ? "down" : "paused"}); }
         else if (e.kind === "started" || e.kind === "resumed") this.close(open, lane, i);

@@ -31,8 +31,8 @@ class ExportTest {
                             participant n3
                             Note over n1: started
                             Note over n2: started
-                            n1--xn3: ELECTION
-                            n1->>n2: ELECTION
+                            n1--xn3: ELECTION [1]
+                            n1->>n2: ELECTION [1]
                             Note over n2: refused-vote term=1 from=n1 drop b
                             n2->>n1: OK
                             Note over n2: Elected[token=1]
@@ -50,8 +50,8 @@ class ExportTest {
                         participant n3
                         note over n1 : started
                         note over n2 : started
-                        n1 ->x n3 : ELECTION
-                        n1 -> n2 : ELECTION
+                        n1 ->x n3 : ELECTION [1]
+                        n1 -> n2 : ELECTION [1]
                         note over n2 : refused-vote term=1 from=n1 drop b
                         n2 -> n1 : OK
                         note over n2 : Elected[token=1]

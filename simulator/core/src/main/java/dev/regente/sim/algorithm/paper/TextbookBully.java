@@ -1,8 +1,11 @@
 package dev.regente.sim.algorithm.paper;
 
+import dev.regente.election.kernel.Ask;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
+import dev.regente.election.ring.ClassicRing;
+import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 
 /**
@@ -15,8 +18,18 @@ import java.util.List;
  * it knows the coordinator, a late ELECTION does not make it hold a second one: without this guard the message counts
  * of the books do not hold. Messages, if the highest node has crashed and node i starts: (n-i)^2 + n-2 sent, whatever
  * the delays within the bound.
+ *
+ * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that no
+ * higher node lives, and announces itself at once: n-2 messages.
  */
 public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> {
+    /** The name of the setting that chooses the form of the algorithm. */
+    public static final String FORM = "form";
+
+    /** The form in which a node that knows all higher ones to be dead does not ask them. */
+    public static final String COULOURIS = "coulouris";
+
+    private static final String TANENBAUM = "tanenbaum";
     private static final String T1 = "T1";
     private static final String T2 = "T2";
     private static final String SETTLED = "SETTLED";
@@ -46,6 +59,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
 
     private final List<NodeId> higher;
     private final List<NodeId> lower;
+    private final boolean skipsKnownDead;
     private Phase phase = Phase.IDLE;
     private boolean held; // whether this node has held an election in this round of elections
     private boolean settled; // whether the coordinator of this round is known
@@ -55,12 +69,39 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         super(setting, "bully");
         higher = setting.higher();
         lower = setting.lower();
+        String form = setting.text(FORM, TANENBAUM);
+        if (!form.equals(TANENBAUM) && !form.equals(COULOURIS)) {
+            throw new ScenarioException("cluster.settings.form is tanenbaum or coulouris, not \"" + form + "\"");
+        }
+        skipsKnownDead = form.equals(COULOURIS);
     }
 
     @Override
     protected void begin() {
-        if (setting.starts() || setting.restarted()) {
+        if (setting.restarted()) {
             start();
+        } else if (setting.starts()) {
+            noticeFailure(leader());
+        }
+    }
+
+    /** Acts on the failure of this leader; null if none was known. The nodes above a leader failed before it won. */
+    private void noticeFailure(NodeId failed) {
+        if (skipsKnownDead && !higher.isEmpty() && higher.get(0).equals(failed)) {
+            held = true;
+            win();
+        } else {
+            start();
+        }
+    }
+
+    @Override
+    public void asked(Ask ask, Host<Message> current) {
+        if (ask instanceof ClassicRing.Start) {
+            settled = false;
+            noticeFailure(leader());
+        } else {
+            super.asked(ask, current);
         }
     }
 
@@ -132,7 +173,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
     public void linkDown(NodeId peer, Host<Message> current) {
         if (peer.equals(leader())) {
             follow(null);
-            start();
+            noticeFailure(peer);
         }
     }
 

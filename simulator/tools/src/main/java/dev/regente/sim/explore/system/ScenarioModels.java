@@ -46,6 +46,9 @@ public final class ScenarioModels {
     }
 
     private static KernelModel model(Scenario scenario, Bounds bounds, Expect.Goals goals, ClusterSnapshot snapshot) {
+        if (scenario.cluster().fromZero()) {
+            throw new IllegalArgumentException("a search counts its nodes from 1; add 1 to each id of the scenario");
+        }
         long jump = bounds.get(Bound.TICK_MILLIS) * 1_000_000L;
         long half =
                 Math.max(scenario.cluster().timeoutNanos(), scenario.cluster().leaseNanos()) / 2;

@@ -1,0 +1,75 @@
+package dev.regente.election.recording;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+
+/** A message as books write it: its type and what it carries, such as {@code ELECTION [5,6,0]}. */
+public record MessageLabel(String type, String content) {
+    private static final int MAX_CONTENT = 200;
+    /** Those of the library, and the usual names in kernels of students. */
+    private static final Set<String> ROUTINE_TYPES =
+            Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK", "HEARD", "BATIMENTO");
+    /** The fields of the library's messages that a reader needs; the others serve retries and leases. */
+    private static final Set<String> LIBRARY_FIELDS = Set.of("node", "ids", "nominee", "term");
+
+    /** Creates the label of a message from its text in a trace, such as {@code Election[ids=[n5, n6]]}. */
+    public static MessageLabel of(String type, String text) {
+        String rest = (text.startsWith(type) ? text.substring(type.length()) : text).strip();
+        boolean ofLibrary = text.matches("(?s)[A-Z-]+ [A-Z][A-Za-z]+\\[.*");
+        List<String> fields = fields(ofLibrary ? rest.substring(rest.indexOf('[')) : rest);
+        List<String> shown = new ArrayList<>();
+        for (String field : fields) {
+            String name = field.substring(0, Math.max(0, field.indexOf('=')));
+            String value = field.substring(field.indexOf('=') + 1).strip();
+            boolean isEmpty = value.equals("null") || value.equals("[]") || value.equals("0");
+            if (!ofLibrary && !value.equalsIgnoreCase(type)) {
+                shown.add(field);
+            } else if (ofLibrary && LIBRARY_FIELDS.contains(name) && !isEmpty) {
+                shown.add(name.equals("term") ? field : value);
+            }
+        }
+        String content = String.join(" ", shown);
+        if (!ofLibrary && shown.size() == 1 && content.matches("(?s)\\w+=.*")) {
+            content = content.substring(content.indexOf('=') + 1);
+        }
+        content = content.replaceAll("\\bn([0-9]+)\\b", "$1").replace(", ", ",").replaceAll("\\p{Cntrl}", " ");
+        return new MessageLabel(
+                type, content.length() > MAX_CONTENT ? content.substring(0, MAX_CONTENT) + "…" : content);
+    }
+
+    /** Splits a text in brackets at the commas that are in no further brackets. */
+    private static List<String> fields(String text) {
+        if (!text.matches("(?s)[\\[({](\\w+=.*)?[\\])}]")) {
+            return text.isEmpty() ? List.of() : List.of(text);
+        }
+        List<String> fields = new ArrayList<>();
+        int depth = 0;
+        int begin = 1;
+        for (int i = 1; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (i == text.length() - 1 || (depth == 0 && letter == ',')) {
+                fields.add(text.substring(begin, i).strip());
+                begin = i + 1;
+            } else if ("[({".indexOf(letter) >= 0) {
+                depth++;
+            } else if ("])}".indexOf(letter) >= 0) {
+                depth--;
+            }
+        }
+        fields.removeIf(String::isEmpty);
+        return fields;
+    }
+
+    /** Whether messages of this type are heartbeats or acknowledgements, which books neither draw nor count. */
+    public static boolean isRoutine(String type) {
+        String name = type.toUpperCase(Locale.ROOT);
+        return name.contains("HEARTBEAT") || ROUTINE_TYPES.contains(name);
+    }
+
+    @Override
+    public String toString() {
+        return content.isEmpty() ? type : type + " " + content;
+    }
+}

@@ -1,0 +1,162 @@
+package dev.regente.sim.scenario;
+
+import dev.regente.election.kernel.NodeId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Translates between the ids of a run and the labels that the user writes and reads. Textbooks count nodes from 0, but 0
+ * means "no node" in the released formats, so such a scenario runs with every id one higher than its label. In all other
+ * scenarios ids and labels are the same.
+ *
+ * @param shift how much an id is higher than its label: 0 or 1
+ */
+public record NodeLabels(int shift) {
+    /** For scenarios whose labels are their ids. */
+    public static final NodeLabels SAME = new NodeLabels(0);
+
+    /** For scenarios that count from 0. */
+    public static final NodeLabels FROM_ZERO = new NodeLabels(1);
+
+    /** A word, which may contain digits, or a number. */
+    private static final Pattern TOKEN = Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:-[A-Za-z0-9]+)*|[0-9]+");
+
+    private static final String PROPOSITION = "[a-z][a-z-]* *\\([^()]*\\)";
+    private static final Pattern PROPOSITIONS = Pattern.compile(PROPOSITION);
+    private static final Pattern NODE_IN_WORDS = Pattern.compile("\\bnode [0-9]+\\b|from [0-9]+ to itself");
+    private static final Pattern NODES_IN_OUTPUT = Pattern.compile(
+            "\\{ (?:at|when): .* \\}|\\b[a-z][a-z-]*\\([^()]*\\)|\\b(?:n|node |leader at [^ ]+: )[0-9]{1,9}\\b");
+    private static final Set<String> CLUSTER_KEYS = Set.of("ids", "down", "starters", "initial-leader");
+    private static final Set<String> NODE_FIELDS = Set.of("finalLeader", "node", "leader", "ids", "gone", "id");
+
+    /** Returns the labels of a scenario. */
+    public static NodeLabels of(Scenario scenario) {
+        return scenario.cluster().fromZero() ? FROM_ZERO : SAME;
+    }
+
+    /** Returns the label of a node. */
+    public int label(NodeId node) {
+        return node.number() - shift;
+    }
+
+    /** Returns the node with this label. */
+    public NodeId node(int label) {
+        return NodeId.of(label + shift);
+    }
+
+    // ------------------------------------------------------------------ output
+
+    /** Shows the labels in a line that the simulator wrote: {@code n3}, {@code node 3}, propositions and faults. */
+    public String text(String line) {
+        return shift == 0 ? line : replace(NODES_IN_OUTPUT, line, this::mention);
+    }
+
+    private String mention(String text) {
+        if (text.startsWith("{")) {
+            return YamlTree.parse("a fault", text)
+                    .rewritten(List.of("faults"), (path, value) -> value(path, value, -shift))
+                    .flow();
+        } else if (text.endsWith(")")) {
+            int open = text.indexOf('(') + 1;
+            return Proposition.names().contains(text.substring(0, open - 1))
+                    ? propositions(text, -shift)
+                    : text.substring(0, open) + text(text.substring(open));
+        }
+        int digits = Math.max(1, text.lastIndexOf(' ') + 1);
+        return text.substring(0, digits) + numbers(text.substring(digits), -shift);
+    }
+
+    /** Shows the labels in a text whose numbers are all nodes, such as a list or a link. */
+    public String numbersIn(String text) {
+        return numbers(text, -shift);
+    }
+
+    /** Shows the labels in a value of a kernel's state, such as that of {@code pending[0].ids}. */
+    public String state(String path, String value) {
+        String field = path.substring(path.lastIndexOf('.') + 1);
+        return value != null && !value.equals("0") && NODE_FIELDS.contains(field) ? numbers(value, -shift) : value;
+    }
+
+    /** Shows the labels in a report. The scenario's name is the user's text, and stays. */
+    public Map<String, Object> report(Map<?, ?> report) {
+        Map<String, Object> shown = new LinkedHashMap<>();
+        report.forEach((key, value) -> shown.put(key.toString(), reported(key.toString(), value)));
+        return shown;
+    }
+
+    private Object reported(String key, Object value) {
+        if (shift == 0 || key.equals("name")) {
+            return value;
+        } else if (value instanceof Map<?, ?> map) {
+            return report(map);
+        } else if (value instanceof List<?> list) {
+            List<Object> shown = new ArrayList<>();
+            list.forEach(each -> shown.add(reported(key, each)));
+            return shown;
+        } else if (value instanceof Integer id && NODE_FIELDS.contains(key)) {
+            return id - shift;
+        }
+        return value instanceof String line ? text(line) : value;
+    }
+
+    /** Shows the labels in a message about a mistake in a scenario. */
+    String mistake(String message) {
+        return replace(NODE_IN_WORDS, message, words -> numbers(words, -shift));
+    }
+
+    // ------------------------------------------------------------------ scenario files
+
+    /** Returns a scenario file with ids in the place of its labels. */
+    YamlTree toIds(YamlTree scenario) {
+        return scenario.rewritten(List.of(), (path, text) -> value(path, text, shift));
+    }
+
+    /** Returns a scenario file with labels in the place of its ids. */
+    YamlTree toLabels(YamlTree scenario) {
+        return scenario.rewritten(List.of(), (path, text) -> value(path, text, -shift));
+    }
+
+    /** Adds to the nodes in a value or key of a scenario file; the path has the keys above it. */
+    private static String value(List<String> path, String text, int by) {
+        if (path.size() < 2) {
+            return text;
+        }
+        String key = path.get(1);
+        return switch (path.get(0)) {
+            case "cluster" -> CLUSTER_KEYS.contains(key) ? numbers(text, by) : text;
+            case "faults" -> FaultFormat.namesNodes(key) ? numbers(text, by) : propositions(text, by);
+            case "expect" -> path.get(path.size() - 2).equals("leader-at") ? numbers(text, by) : propositions(text, by);
+            case "network" ->
+                path.size() == 3 && (key.equals("regions") || path.get(2).equals("links")) ? numbers(text, by) : text;
+            default -> text;
+        };
+    }
+
+    private static String propositions(String text, int by) {
+        return replace(PROPOSITIONS, text, each -> Proposition.withNodes(each, nodes -> numbers(nodes, by)));
+    }
+
+    private static String numbers(String text, int by) {
+        return replace(
+                TOKEN,
+                text,
+                token -> token.matches("[0-9]{1,9}") ? Integer.toString(Integer.parseInt(token) + by) : token);
+    }
+
+    private static String replace(Pattern pattern, String text, UnaryOperator<String> replacement) {
+        StringBuilder out = new StringBuilder();
+        Matcher found = pattern.matcher(text);
+        int done = 0;
+        while (found.find()) {
+            out.append(text, done, found.start()).append(replacement.apply(found.group()));
+            done = found.end();
+        }
+        return out.append(text, done, text.length()).toString();
+    }
+}

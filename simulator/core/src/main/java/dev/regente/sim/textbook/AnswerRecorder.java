@@ -1,0 +1,156 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.recording.MessageLabel;
+import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.algorithm.SimulatedAlgorithm;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Latency;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Watches a run and computes its {@link Answer}. Keeps no events, so the run may have any length. */
+public final class AnswerRecorder implements Checker {
+    private final Optional<SimulatedAlgorithm> algorithm;
+    private final NodeLabels labels;
+    private final LeaderView view;
+    private final long latencyNanos;
+    private final Map<String, Long> sent = new LinkedHashMap<>();
+    private final Set<NodeId> rivals = new TreeSet<>();
+    private final List<Long> turnarounds = new ArrayList<>();
+    private World world;
+    private long delivered;
+    private long routine;
+    private long underWay;
+    private long electionStartNanos;
+    /** Whether the nodes have agreed since the last election began. */
+    private boolean decided = true;
+    /** Whether something has given cause for an election since the last message; a mere timeout continues the old one. */
+    private boolean disturbed = true;
+
+    /** Creates a recorder for one run of this scenario. */
+    public AnswerRecorder(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        algorithm = Algorithms.find(cluster);
+        labels = NodeLabels.of(scenario);
+        view = new LeaderView(cluster.initialLeader());
+        view.startsWith(cluster.ids(), cluster.down());
+        List<Latency> latencies = scenario.network().latencies();
+        boolean constant = latencies.stream().allMatch(each -> each.isConstant() && each.equals(latencies.get(0)));
+        latencyNanos = constant ? latencies.get(0).longestNanos() : 0;
+    }
+
+    /** Whether a scenario runs an algorithm as courses teach it: one without heartbeats, or of the level {@code classic}. */
+    public static boolean isExercise(Scenario scenario) {
+        Scenario.Cluster cluster = scenario.cluster();
+        return scenario.system().equals("election")
+                && (cluster.heartbeatNanos() == 0 || cluster.safety().equals("classic"));
+    }
+
+    /** Whether books count this message of this event. */
+    boolean counts(Occurrence event, String type, Object message) {
+        return LeaderView.PART.equals(event.part())
+                && !MessageLabel.isRoutine(type)
+                && (algorithm.isEmpty() || algorithm.get().purpose(message) != SystemRun.Purpose.LIVENESS);
+    }
+
+    LeaderView view() {
+        return view;
+    }
+
+    long latencyNanos() {
+        return latencyNanos;
+    }
+
+    @Override
+    public void after(Occurrence event, World now) {
+        world = now;
+        disturbed |= disturbs(event);
+        boolean atRest = decided && underWay == 0 && disturbed;
+        view.after(event, now);
+        boolean arrives = event.message() != null && counts(event, event.messageType(), event.message());
+        boolean received = arrives && event.kind() == Occurrence.Kind.RECEIVED;
+        underWay -= arrives ? 1 : 0;
+        delivered += received ? 1 : 0;
+        boolean sends = countSent(event);
+        boolean elected = event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
+        boolean ownAct = event.message() == null && (sends || (elected && event.atNanos() > 0));
+        if (ownAct && atRest) {
+            electionStartNanos = event.atNanos();
+            turnarounds.add(0L);
+            decided = false;
+        }
+        disturbed &= !sends && !received;
+        if ((received || elected) && !turnarounds.isEmpty()) {
+            turnarounds.set(turnarounds.size() - 1, event.atNanos() - electionStartNanos);
+            decided |= view.agreedLeader(now) != null && (elected || underWay == 0);
+        }
+        if (elected && view.leaders(now).size() > 1) {
+            rivals.addAll(view.leaders(now));
+        }
+    }
+
+    private static boolean disturbs(Occurrence event) {
+        return switch (event.kind()) {
+            case STARTED, ASKED, CRASHED, PAUSED, NETWORK, LINK_DOWN -> true;
+            default -> event.notices().stream().anyMatch(ElectionNotice.Suspected.class::isInstance);
+        };
+    }
+
+    /** Returns whether the event sends a message that counts. */
+    private boolean countSent(Occurrence event) {
+        boolean sends = false;
+        for (Occurrence.Sent each : event.sent()) {
+            if (counts(event, each.type(), each.message())) {
+                sends = true;
+                sent.merge(each.type(), 1L, Long::sum);
+                underWay += switch (each.fate()) {
+                    case LOST, CUT -> 0;
+                    case DOUBLED -> 2;
+                    default -> 1;
+                };
+            } else {
+                routine++;
+            }
+        }
+        return sends;
+    }
+
+    /** Returns the answer; call it after the run. */
+    public Answer answer() {
+        List<NodeId> leaders = world == null ? List.of() : view.leaders(world);
+        List<NodeId> dissenters = leaders.size() != 1
+                ? List.of()
+                : world.nodes().stream()
+                        .filter(node -> world.isUp(node) && !leaders.get(0).equals(view.follows(node)))
+                        .sorted()
+                        .toList();
+        return new Answer(
+                labels(leaders),
+                labels(dissenters),
+                labels(rivals),
+                sent,
+                delivered,
+                routine,
+                turnarounds,
+                latencyNanos,
+                underWay > 0);
+    }
+
+    private List<Integer> labels(Collection<NodeId> nodes) {
+        return nodes.stream().map(labels::label).toList();
+    }
+}

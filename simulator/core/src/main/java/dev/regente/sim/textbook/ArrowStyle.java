@@ -1,0 +1,58 @@
+package dev.regente.sim.textbook;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** How the arrows of one type of message look. Styles differ in their line too, so that they survive black and white. */
+record ArrowStyle(String colour, double width, String dashes) {
+    private static final List<ArrowStyle> ALL = List.of(
+            new ArrowStyle("#005a9c", 2, ""),
+            new ArrowStyle("#00704a", 2.4, "8 5"),
+            new ArrowStyle("#b34700", 4.6, ""),
+            new ArrowStyle("#7b2d8e", 3, "2.5 4"),
+            new ArrowStyle("#5c4a00", 2.4, "12 4 2.5 4"),
+            new ArrowStyle("#a3123f", 4.6, "9 5"),
+            new ArrowStyle("#333333", 1.4, "18 5"),
+            new ArrowStyle("#006b75", 4.6, "3 4"));
+    private static final Map<String, Integer> USUAL =
+            Map.of("ELECTION", 0, "OK", 1, "ANSWER", 1, "COORDINATOR", 2, "ELECTED", 2);
+
+    /** Gives each type a style. The messages of the books look the same in every figure. */
+    static Map<String, ArrowStyle> of(Collection<String> types) {
+        Map<String, ArrowStyle> styles = new LinkedHashMap<>();
+        List<ArrowStyle> free = new ArrayList<>(ALL);
+        for (String type : types) {
+            Integer usual = USUAL.get(type.toUpperCase(Locale.ROOT));
+            styles.put(type, usual != null && free.remove(ALL.get(usual)) ? ALL.get(usual) : null);
+        }
+        for (String type : types) {
+            if (free.isEmpty()) {
+                free.addAll(ALL);
+            }
+            if (styles.get(type) == null) {
+                styles.put(type, free.remove(0));
+            }
+        }
+        return styles;
+    }
+
+    /** Returns this style for a crowded panel. */
+    ArrowStyle thinner() {
+        return new ArrowStyle(colour, width * 0.6, dashes);
+    }
+
+    /** Draws a curved arrow that is pulled towards the point {@code bend}. */
+    void draw(Drawing drawing, Point from, Point bend, Point tip) {
+        Point back = tip.towards(bend);
+        Point base = tip.plus(back, 10 + width);
+        drawing.line("M" + from + "Q" + bend + " " + base.plus(back, -1), colour, width, dashes);
+        drawing.shape(
+                "M" + tip + "L" + base.plus(back.left(), 3.5 + width * 0.8) + "L"
+                        + base.plus(back.left(), -3.5 - width * 0.8),
+                colour);
+    }
+}

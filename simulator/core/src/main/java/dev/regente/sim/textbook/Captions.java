@@ -1,0 +1,214 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.sim.textbook.Round.Action;
+import dev.regente.sim.textbook.Round.Step;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The sentences about rounds and answers, in English or Portuguese. */
+public record Captions(boolean portuguese) {
+    private static final int MAX_LISTED = 16;
+
+    /** Returns the heading of a round, such as "Round 2 (1 ms)". */
+    public String heading(Round round) {
+        return round.number() == 0
+                ? say("Before the election", "Antes da eleição")
+                : say("Round ", "Rodada ") + round.number() + " (" + number(round.atNanos() / 1e6) + " ms)";
+    }
+
+    /** Tells a round. Nodes that do the same share a sentence. */
+    public List<String> sentences(Round round) {
+        Map<Step, Set<Integer>> othersByStep = new LinkedHashMap<>();
+        round.steps().stream().sorted(Comparator.comparing(Step::action)).forEach(step -> othersByStep
+                .computeIfAbsent(
+                        new Step(
+                                step.action(),
+                                step.node(),
+                                step.what(),
+                                step.action() == Action.FOLLOWS ? step.others() : List.of()),
+                        key -> new TreeSet<>())
+                .addAll(step.others()));
+        Map<Step, Set<Integer>> nodesByStep = new LinkedHashMap<>();
+        othersByStep.forEach((step, others) -> nodesByStep
+                .computeIfAbsent(new Step(step.action(), 0, step.what(), List.copyOf(others)), key -> new TreeSet<>())
+                .add(step.node()));
+        List<String> sentences = new ArrayList<>();
+        nodesByStep.forEach((step, nodes) -> sentences.add(sentence(step, nodes)));
+        return sentences;
+    }
+
+    private String sentence(Step step, Set<Integer> nodes) {
+        String pattern = portuguese ? inPortuguese(step.action()) : inEnglish(step.action());
+        // the message comes last, because a student's text may look like a placeholder
+        return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
+                .replace("{nodes}", list(nodes))
+                .replace("{others}", list(step.others()))
+                .replace("{what}", step.what());
+    }
+
+    /** Returns a pattern, with the singular and plural of a word in angle brackets. */
+    private static String inEnglish(Action action) {
+        return switch (action) {
+            case WAS_LEADER -> "{nodes} was the leader so far.";
+            case IS_DOWN -> "{nodes} <is|are> down.";
+            case CRASHES -> "{nodes} <crashes|crash>.";
+            case PAUSES -> "{nodes} <pauses|pause>.";
+            case RESUMES -> "{nodes} <resumes|resume>.";
+            case RETURNS -> "{nodes} <comes|come> back.";
+            case SPLITS -> "The network splits: {what}.";
+            case HEALS -> "The network is whole again.";
+            case SUSPECTS -> "{nodes} <suspects|suspect> {others}.";
+            case NO_ANSWER -> "{nodes} <gets|get> no answer from {others}.";
+            case TIMER_EXPIRES -> "The timer {what} expires on {nodes}.";
+            case STARTS_ELECTION -> "{nodes} <starts|start> an election.";
+            case MESSAGE_IS_BACK -> "{what} is back at {nodes}.";
+            case DISCARDS -> "{nodes} <discards|discard> {what}.";
+            case LEADS -> "{nodes} <becomes the leader|become leaders>.";
+            case FOLLOWS -> "{nodes} <accepts|accept> {others} as the leader.";
+            case SENDS -> "{nodes} <sends|send> {what} to {others}.";
+            case IS_LOST -> "{what} from {nodes} to {others} is lost.";
+        };
+    }
+
+    private static String inPortuguese(Action action) {
+        return switch (action) {
+            case WAS_LEADER -> "{nodes} era o líder até aqui.";
+            case IS_DOWN -> "{nodes} <está|estão> fora do ar.";
+            case CRASHES -> "{nodes} <cai|caem>.";
+            case PAUSES -> "{nodes} <é pausado|são pausados>.";
+            case RESUMES -> "{nodes} <volta|voltam> a executar.";
+            case RETURNS -> "{nodes} <se recupera|se recuperam>.";
+            case SPLITS -> "A rede é particionada: {what}.";
+            case HEALS -> "A partição termina.";
+            case SUSPECTS -> "{nodes} <suspeita|suspeitam> de {others}.";
+            case NO_ANSWER -> "{nodes} não <recebe|recebem> resposta de {others}.";
+            case TIMER_EXPIRES -> "O temporizador {what} expira em {nodes}.";
+            case STARTS_ELECTION -> "{nodes} <inicia|iniciam> uma eleição.";
+            case MESSAGE_IS_BACK -> "{what} retorna a {nodes}.";
+            case DISCARDS -> "{nodes} <descarta|descartam> {what}.";
+            case LEADS -> "{nodes} <se torna o líder|se tornam líderes>.";
+            case FOLLOWS -> "{nodes} <reconhece|reconhecem> {others} como líder.";
+            case SENDS -> "{nodes} <envia|enviam> {what} para {others}.";
+            case IS_LOST -> "A mensagem {what} de {nodes} para {others} se perde.";
+        };
+    }
+
+    /** Says who leads, how many messages were sent and how long it took, a line for each. */
+    public List<String> answer(Answer answer) {
+        List<String> lines = new ArrayList<>();
+        lines.add(say("Leader: ", "Líder: ") + leader(answer) + ".");
+        lines.add(messages(answer));
+        if (answer.unfinished()) {
+            lines.add(say(
+                    "Turnaround: unknown; messages are still under way when the run ends.",
+                    "Duração: desconhecida; ainda há mensagens em trânsito no fim da execução."));
+        } else if (!answer.turnaroundNanos().isEmpty()) {
+            lines.add(turnaround(answer));
+        }
+        return lines;
+    }
+
+    private String leader(Answer answer) {
+        if (answer.leaders().size() != 1) {
+            return problem(answer).orElseThrow();
+        }
+        String agreement = answer.agreed() ? say("; all running nodes agree", "; todos os nós ativos concordam") : "";
+        return answer.leaders().get(0)
+                + agreement
+                + problem(answer).map(text -> say(", but ", ", mas ") + text).orElse("");
+    }
+
+    /** Says that nobody leads, that several lead or have led at once, or that not all agree; empty if all went well. */
+    public Optional<String> problem(Answer answer) {
+        if (answer.leaders().isEmpty()) {
+            return Optional.of(say("nobody leads at the end", "ninguém lidera no fim"));
+        } else if (answer.leaders().size() > 1) {
+            return Optional.of(list(answer.leaders())
+                    + say(" lead at the same time at the end", " lideram ao mesmo tempo no fim"));
+        }
+        List<String> problems = new ArrayList<>();
+        if (!answer.dissenters().isEmpty()) {
+            String verb = answer.dissenters().size() == 1
+                    ? say(" does not follow ", " não reconhece ")
+                    : say(" do not follow ", " não reconhecem ");
+            problems.add(list(answer.dissenters()) + verb + answer.leaders().get(0));
+        }
+        if (!answer.rivals().isEmpty()) {
+            problems.add(list(answer.rivals())
+                    + say(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
+        }
+        return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
+    }
+
+    private String messages(Answer answer) {
+        String routine = say(" Not counted: ", " Fora da contagem: ")
+                + answer.routine()
+                + say(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
+        return count(answer.sent()) + ", " + answer.delivered()
+                + say(" delivered.", answer.delivered() == 1 ? " entregue." : " entregues.")
+                + (answer.routine() == 0 ? "" : routine);
+    }
+
+    /** Says how many messages were sent, in all and of each type. */
+    public String count(Map<String, Long> sent) {
+        List<String> types = new ArrayList<>();
+        sent.forEach((type, count) -> types.add(count + " " + type));
+        long total = sent.values().stream().mapToLong(Long::longValue).sum();
+        return say("Messages: ", "Mensagens: ")
+                + total
+                + say(" sent", total == 1 ? " enviada" : " enviadas")
+                + (types.isEmpty() ? "" : " (" + String.join(", ", types) + ")");
+    }
+
+    private String turnaround(Answer answer) {
+        List<Long> nanos = answer.turnaroundNanos();
+        String what = nanos.size() == 1
+                ? say("Turnaround: ", "Duração: ")
+                : say(
+                        "Turnaround of the " + nanos.size() + " elections: ",
+                        "Duração das " + nanos.size() + " eleições: ");
+        String millis = list(nanos.stream().map(each -> number(each / 1e6)).toList()) + " ms";
+        if (answer.latencyNanos() == 0) {
+            return what + millis + ".";
+        }
+        String unit = nanos.equals(List.of(answer.latencyNanos()))
+                ? say(" latency (", " latência (")
+                : say(" latencies (", " latências (");
+        return what
+                + list(nanos.stream()
+                        .map(each -> number((double) each / answer.latencyNanos()))
+                        .toList()) + unit + millis + ").";
+    }
+
+    /** Returns the text in this language. */
+    String say(String english, String inPortuguese) {
+        return portuguese ? inPortuguese : english;
+    }
+
+    private String list(Collection<?> items) {
+        List<String> words = new ArrayList<>(
+                items.stream().limit(MAX_LISTED).map(Object::toString).toList());
+        if (items.size() > MAX_LISTED) {
+            int more = items.size() - MAX_LISTED;
+            words.add(say(more + " more", "mais " + more));
+        }
+        int last = words.size() - 1;
+        return last < 1
+                ? String.join("", words)
+                : String.join(", ", words.subList(0, last)) + say(" and ", " e ") + words.get(last);
+    }
+
+    /** Formats a number with up to three decimals. */
+    private String number(double value) {
+        long thousandths = Math.round(value * 1000);
+        String decimals = Long.toString(1000 + thousandths % 1000).substring(1).replaceAll("0+$", "");
+        return thousandths / 1000 + (decimals.isEmpty() ? "" : say(".", ",") + decimals);
+    }
+}

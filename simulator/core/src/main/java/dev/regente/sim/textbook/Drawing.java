@@ -1,0 +1,147 @@
+package dev.regente.sim.textbook;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** Writes SVG with plain shapes and attributes only, which slide programs and LaTeX converters import unchanged. */
+final class Drawing {
+    static final String INK = "#1d232b";
+    static final String PAPER = "#ffffff";
+    static final String FAINT = "#9aa1a9";
+
+    private final StringBuilder body = new StringBuilder();
+
+    /** Opens a group with these attributes and this tooltip; {@link #end} closes it. */
+    void group(String attributes, String title) {
+        body.append("<g " + attributes + ">" + (title.isEmpty() ? "" : "<title>" + escape(title) + "</title>") + "\n");
+    }
+
+    void end() {
+        body.append("</g>\n");
+    }
+
+    /** Draws a line; {@code dashes} is empty for a solid one. */
+    void line(String path, String colour, double width, String dashes) {
+        body.append("<path d=\"" + path + "\" fill=\"none\"" + stroke(colour, width, dashes) + "/>\n");
+    }
+
+    void shape(String path, String fill) {
+        body.append("<path d=\"" + path + "Z\" fill=\"" + fill + "\"/>\n");
+    }
+
+    void circle(Point centre, double radius, String fill, String colour, double width) {
+        body.append("<circle cx=\"" + number(centre.x()) + "\" cy=\"" + number(centre.y()) + "\" r=\"" + number(radius)
+                + "\" fill=\"" + fill + "\"" + stroke(colour, width, "") + "/>\n");
+    }
+
+    void cross(Point centre, double reach, String colour, double width) {
+        Point down = new Point(1, 1);
+        Point up = new Point(1, -1);
+        line(
+                "M" + centre.plus(down, -reach) + "L" + centre.plus(down, reach) + "M" + centre.plus(up, -reach) + "L"
+                        + centre.plus(up, reach),
+                colour,
+                width,
+                "");
+    }
+
+    void rectangle(double x, double y, double width, double height, String fill) {
+        body.append("<rect x=\"" + number(x) + "\" y=\"" + number(y) + "\" width=\"" + number(width) + "\" height=\""
+                + number(height) + "\" fill=\"" + fill + "\"/>\n");
+    }
+
+    /** Writes a line of text that begins at this point of its base line. */
+    void text(double x, double y, String text, int size, boolean bold) {
+        text(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
+    }
+
+    /** Writes a line of bold text around this point. */
+    void centred(Point centre, String text, int size, String colour) {
+        text(
+                centre.x(),
+                centre.y() + size * 0.35,
+                text,
+                size,
+                " fill=\"" + colour + "\" font-weight=\"bold\" text-anchor=\"middle\"");
+    }
+
+    private void text(double x, double y, String text, int size, String attributes) {
+        body.append("<text x=\"" + number(x) + "\" y=\"" + number(y) + "\" font-size=\"" + size + "\"" + attributes
+                + ">" + escape(text) + "</text>\n");
+    }
+
+    /** Returns the document, on white paper. */
+    String svg(double width, double height, String title) {
+        String w = number(width);
+        String h = number(height);
+        return "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"" + w + "\" height=\"" + h + "\" viewBox=\"0 0 " + w
+                + " " + h
+                + "\" font-family=\"Arial, Helvetica, 'Liberation Sans', sans-serif\">\n<title>" + escape(title)
+                + "</title>\n"
+                + "<rect width=\"" + w + "\" height=\"" + h + "\" fill=\"" + PAPER + "\"/>\n" + body + "</svg>\n";
+    }
+
+    private static String stroke(String colour, double width, String dashes) {
+        return " stroke=\"" + colour + "\" stroke-width=\"" + number(width) + "\""
+                + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
+    }
+
+    /** Estimates the width of a text in Arial, rather too wide. */
+    static double width(String text, int size) {
+        double letters = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (" ,.:;[]()|ijlIft".indexOf(letter) >= 0) {
+                letters += 0.32;
+            } else if ("mwMW".indexOf(letter) >= 0 || letter >= 0x2000) {
+                letters += 0.95;
+            } else {
+                letters += Character.isUpperCase(letter) ? 0.74 : 0.57;
+            }
+        }
+        return letters * size;
+    }
+
+    /** Breaks a text into lines of at most this width: at spaces, else after commas, else anywhere. */
+    static List<String> wrap(String text, int size, double width) {
+        List<String> lines = new ArrayList<>();
+        String rest = text;
+        while (width(rest, size) > width) {
+            int fits = 1;
+            while (width(rest.substring(0, fits + 1), size) <= width) {
+                fits++;
+            }
+            int space = rest.lastIndexOf(' ', fits);
+            int comma = rest.lastIndexOf(',', fits - 1);
+            int end = space > 0 ? space : comma > 0 ? comma + 1 : fits;
+            end += Character.isLowSurrogate(rest.charAt(end)) ? 1 : 0;
+            lines.add(rest.substring(0, end));
+            rest = rest.substring(end).strip();
+        }
+        lines.add(rest);
+        return lines;
+    }
+
+    /** Formats pixels with one decimal, alike in Java and in a browser. */
+    static String number(double pixels) {
+        long tenths = Math.abs(Math.round(pixels * 10));
+        return (pixels < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
+    }
+
+    private static String escape(String text) {
+        StringBuilder out = new StringBuilder();
+        for (int i = 0; i < text.length(); i++) {
+            char letter = text.charAt(i);
+            if (Character.isHighSurrogate(letter)
+                    && i + 1 < text.length()
+                    && Character.isLowSurrogate(text.charAt(i + 1))) {
+                out.append(letter).append(text.charAt(++i));
+            } else if (letter < ' ' || letter >= 0xFFFE || Character.isSurrogate(letter)) {
+                out.append(' '); // XML has no way to write these
+            } else {
+                out.append("&<>\"".indexOf(letter) >= 0 ? "&#" + (int) letter + ";" : String.valueOf(letter));
+            }
+        }
+        return out.toString();
+    }
+}

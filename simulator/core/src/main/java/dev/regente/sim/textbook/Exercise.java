@@ -1,0 +1,69 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.election.recording.JsonLine;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.YamlTree;
+import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Answers the requests of the playground's textbook mode, with the captions and figures of {@code sim run}. */
+public final class Exercise {
+    /** More rounds than anybody steps through; a list whose starter has crashed goes round for ever. */
+    private static final int MAX_ROUNDS = 200;
+
+    private Exercise() {}
+
+    /** Runs a scenario and divides it into rounds. */
+    public static Rounds run(Scenario scenario) {
+        RoundRecorder recorder = new RoundRecorder(scenario);
+        new ScenarioRun(scenario).run(Choices.seeded(scenario.seed()), List.of(recorder));
+        return recorder.rounds();
+    }
+
+    /**
+     * Answers a request with {@code yaml} and {@code language}: with each round, the state before them, and the
+     * answer. If it has {@code first} and {@code last}, the result is the {@code figure} of those rounds.
+     */
+    public static String answer(YamlTree request) {
+        if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
+            throw new IllegalArgumentException("an exercise needs yaml and language, and its figure first and last");
+        }
+        Rounds rounds =
+                run(ScenarioYaml.read("the exercise", request.get("yaml").text()));
+        Captions captions = new Captions(request.get("language").text().equals("pt"));
+        Figure figure = new Figure(rounds, captions, List.of());
+        if (request.has("first")) {
+            String svg = figure.of(
+                    request.get("first").as(Integer::valueOf),
+                    request.get("last").as(Integer::valueOf));
+            return new JsonLine().withWholeText("figure", svg).toString();
+        }
+        List<Round> all = new ArrayList<>(List.of(rounds.start()));
+        all.addAll(rounds.part(1, MAX_ROUNDS));
+        Map<String, Long> sent = new LinkedHashMap<>();
+        JsonLine result = new JsonLine().with("mostPanels", Figure.MAX_PANELS).with("slidePanels", Figure.SLIDE_PANELS);
+        for (Round round : all) {
+            round.arrows().forEach(arrow -> sent.merge(arrow.label().type(), 1L, Long::sum));
+            result.add(
+                    "rounds",
+                    new JsonLine()
+                            .with("at", round.atNanos())
+                            .with("heading", captions.heading(round))
+                            .withWholeText("caption", String.join("\n", captions.sentences(round)))
+                            .withWholeText("count", captions.count(sent))
+                            .with(
+                                    "down",
+                                    round.nodes().keySet().stream()
+                                            .filter(node -> round.nodes().get(node) == Round.Status.DOWN)
+                                            .toList())
+                            .withWholeText("panel", figure.panel(round)));
+        }
+        return result.withWholeText("answer", String.join("\n", captions.answer(rounds.answer())))
+                .toString();
+    }
+}

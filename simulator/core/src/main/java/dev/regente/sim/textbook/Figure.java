@@ -1,0 +1,213 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.sim.textbook.Round.Arrow;
+import dev.regente.sim.textbook.Round.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Draws an election as textbooks do, in SVG: a captioned panel for each round, a legend, and the totals. */
+public final class Figure {
+    /** The most nodes that are legible on a circle. */
+    public static final int MAX_NODES = 12;
+
+    /** The most panels of one figure. The longest election of a ring of twelve has 36 rounds. */
+    public static final int MAX_PANELS = 40;
+
+    /** The most panels that are legible on one slide. */
+    public static final int SLIDE_PANELS = 6;
+
+    private static final int MARGIN = 24;
+    private static final int TEXT_SIZE = 20;
+    private static final int LINE = 25;
+    private static final int MAX_CAPTION_LINES = 26;
+
+    private final Rounds rounds;
+    private final Captions captions;
+    private final List<Integer> nodes;
+    private final Map<String, ArrowStyle> styles;
+    private final int panelWidth;
+
+    /**
+     * Prepares the figures of a run.
+     *
+     * @param chosen the nodes to draw; empty for all
+     * @throws IllegalArgumentException if they are too many or do not exist
+     */
+    public Figure(Rounds rounds, Captions captions, List<Integer> chosen) {
+        this.rounds = rounds;
+        this.captions = captions;
+        nodes = nodes(List.copyOf(rounds.start().nodes().keySet()), chosen);
+        styles = ArrowStyle.of(rounds.answer().sent().keySet());
+        boolean hasContent = rounds.all().stream()
+                .flatMap(round -> round.arrows().stream())
+                .anyMatch(arrow -> !arrow.label().content().isEmpty());
+        panelWidth = hasContent ? 600 : 480;
+    }
+
+    /**
+     * Returns the nodes that a figure shows, in the order of the ring.
+     *
+     * @throws IllegalArgumentException if they are too many or do not exist
+     */
+    public static List<Integer> nodes(List<Integer> all, List<Integer> chosen) {
+        for (int node : chosen) {
+            if (!all.contains(node)) {
+                throw new IllegalArgumentException("--nodes: there is no node " + node + "; there is " + all);
+            }
+        }
+        List<Integer> shown = all.stream()
+                .filter(node -> chosen.isEmpty() || chosen.contains(node))
+                .toList();
+        if (shown.size() > MAX_NODES) {
+            throw new IllegalArgumentException("a figure is legible with up to " + MAX_NODES + " nodes, not "
+                    + shown.size() + "; choose a part, like --nodes " + shown.get(0) + "," + shown.get(1) + ","
+                    + shown.get(2) + ", or use --steps, which tells all");
+        }
+        return shown;
+    }
+
+    /** Draws one round alone with the legend, for a page that shows the caption itself. */
+    public String panel(Round round) {
+        Drawing drawing = new Drawing();
+        new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
+        return drawing.svg(panelWidth, legend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
+    }
+
+    /** Draws the rounds with these numbers, but at most {@value #MAX_PANELS}. */
+    public String of(int first, int last) {
+        List<Round> part = rounds.part(first, last);
+        List<Round> shown =
+                part.isEmpty() ? List.of(rounds.start()) : part.subList(0, Math.min(part.size(), MAX_PANELS));
+        int columns = shown.size() <= 3 ? shown.size() : shown.size() == 4 ? 2 : shown.size() <= 9 ? 3 : 4;
+        double width = columns * panelWidth + 2 * MARGIN;
+        Drawing drawing = new Drawing();
+        double y = MARGIN;
+        for (String line : Drawing.wrap(rounds.name(), 28, width - 2 * MARGIN - 20)) {
+            y += 32;
+            drawing.text(MARGIN, y - 8, line, 26, true);
+        }
+        for (int begin = 0; begin < shown.size(); begin += columns) {
+            y = row(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
+        }
+        rule(drawing, y + 10, width);
+        y = legend(drawing, y + 42, width, TEXT_SIZE);
+        for (String total : totals(shown)) {
+            for (String line : Drawing.wrap(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
+                y += LINE + 3;
+                drawing.text(MARGIN, y, line, TEXT_SIZE + 2, false);
+            }
+        }
+        return drawing.svg(width, y + MARGIN, rounds.name());
+    }
+
+    /** Draws panels side by side, and returns their lower end. */
+    private double row(Drawing drawing, List<Round> row, double top, double width) {
+        rule(drawing, top, width);
+        int mostLines = 0;
+        for (int column = 0; column < row.size(); column++) {
+            Round round = row.get(column);
+            drawing.group(
+                    "class=\"round\" transform=\"translate(" + new Point(MARGIN + column * panelWidth, top + 12)
+                            + ")\"",
+                    "");
+            new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
+            drawing.text(16, Panel.HEIGHT + LINE, captions.heading(round), TEXT_SIZE, true);
+            List<String> lines = caption(round);
+            for (int i = 0; i < lines.size(); i++) {
+                drawing.text(16, Panel.HEIGHT + LINE * (i + 2), lines.get(i), TEXT_SIZE, false);
+            }
+            drawing.end();
+            mostLines = Math.max(mostLines, lines.size());
+        }
+        return top + Panel.HEIGHT + LINE * (mostLines + 2);
+    }
+
+    private List<String> caption(Round round) {
+        List<String> lines = new ArrayList<>();
+        captions.sentences(round).forEach(sentence -> lines.addAll(Drawing.wrap(sentence, TEXT_SIZE, panelWidth - 40)));
+        if (lines.size() > MAX_CAPTION_LINES) {
+            lines.subList(MAX_CAPTION_LINES - 1, lines.size()).clear();
+            lines.add("…");
+        }
+        return lines;
+    }
+
+    private static void rule(Drawing drawing, double y, double width) {
+        drawing.line("M" + new Point(MARGIN, y) + "L" + new Point(width - MARGIN, y), "#c9cdd2", 1, "");
+    }
+
+    /** Explains the arrows and the nodes, and returns the lower end of that. */
+    private double legend(Drawing drawing, double y, double width, int size) {
+        Legend legend = new Legend(drawing, y, width, size);
+        Point right = new Point(1, 0);
+        styles.forEach((type, style) -> {
+            Point at = legend.add(type, 56);
+            style.draw(drawing, at.plus(right, -28), at, at.plus(right, 28));
+        });
+        if (rounds.all().stream().flatMap(round -> round.arrows().stream()).anyMatch(Arrow::lost)) {
+            Panel.drawLoss(drawing, legend.add(captions.say("lost", "perdida"), 16));
+        }
+        Panel.drawNode(drawing, legend.add(captions.say("leader", "líder"), size + 6), size * 0.45, Status.LEADING, "");
+        Panel.drawNode(
+                drawing,
+                legend.add(captions.say("knows the leader", "conhece o líder"), size),
+                size * 0.5,
+                Status.FOLLOWING,
+                "");
+        Panel.drawNode(drawing, legend.add(captions.say("crashed", "fora do ar"), size), size * 0.5, Status.DOWN, "");
+        return legend.y + size;
+    }
+
+    /** Places the entries of a legend in lines. */
+    private static final class Legend {
+        private final Drawing drawing;
+        private final double width;
+        private final int size;
+        private double x = MARGIN;
+        private double y;
+
+        Legend(Drawing drawing, double y, double width, int size) {
+            this.drawing = drawing;
+            this.y = y;
+            this.width = width;
+            this.size = size;
+        }
+
+        /** Writes a text after room for its symbol, and returns the middle of that room. */
+        Point add(String text, double symbolWidth) {
+            double needed = symbolWidth + 8 + Drawing.width(text, size);
+            if (x > MARGIN && x + needed > width - MARGIN) {
+                x = MARGIN;
+                y += size * 1.7;
+            }
+            Point symbol = new Point(x + symbolWidth / 2, y);
+            drawing.text(x + symbolWidth + 8, y + size * 0.35, text, size, false);
+            x += needed + size;
+            return symbol;
+        }
+    }
+
+    private List<String> totals(List<Round> shown) {
+        List<String> lines = new ArrayList<>();
+        int all = rounds.all().size();
+        if (shown.size() < all) {
+            lines.add(captions.say("Rounds ", "Rodadas ")
+                    + shown.get(0).number()
+                    + captions.say(" to ", " a ")
+                    + shown.get(shown.size() - 1).number()
+                    + captions.say(" of ", " de ")
+                    + (rounds.cutShort() ? captions.say("more than ", "mais de ") : "")
+                    + all
+                    + captions.say(
+                            ". The totals are those of the whole run.", ". Os totais são os da execução inteira."));
+        }
+        int size = rounds.start().nodes().size();
+        if (nodes.size() < size) {
+            lines.add(nodes.size()
+                    + captions.say(" of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
+        }
+        lines.addAll(captions.answer(rounds.answer()));
+        return lines;
+    }
+}

@@ -1,0 +1,252 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.sim.textbook.Round.Arrow;
+import dev.regente.sim.textbook.Round.Status;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Draws one round: the nodes on a circle, clockwise from the top, and the messages between them. */
+final class Panel {
+    static final int HEIGHT = 370;
+
+    private static final int LABEL_SIZE = 16;
+    private static final int LABEL_LINE = 18;
+    /** With more arrows, only those with content get a label; the legend explains the others. */
+    private static final int FEW_ARROWS = 7;
+
+    private static final int MANY_ARROWS = 24;
+    /** How much wider bold letters are. */
+    private static final double BOLD = 1.15;
+
+    private final Drawing drawing;
+    private final Round round;
+    private final List<Integer> nodes;
+    private final Map<String, ArrowStyle> styles;
+    private final double width;
+    private final Point centre;
+    private final double radius;
+    private final double nodeRadius;
+    private final List<Box> taken = new ArrayList<>();
+
+    private record Curve(Arrow arrow, Point from, Point bend, Point tip) {
+        Point at(double share) {
+            return from.between(bend, share).between(bend.between(tip, share), share);
+        }
+    }
+
+    private record Box(Point middle, double width, double height) {
+        Point nearest(Point other) {
+            return new Point(
+                    Math.max(middle.x() - width / 2, Math.min(other.x(), middle.x() + width / 2)),
+                    Math.max(middle.y() - height / 2, Math.min(other.y(), middle.y() + height / 2)));
+        }
+
+        boolean overlaps(Box other) {
+            return Math.abs(middle.x() - other.middle.x()) * 2 < width + other.width
+                    && Math.abs(middle.y() - other.middle.y()) * 2 < height + other.height;
+        }
+    }
+
+    Panel(Drawing drawing, Round round, List<Integer> nodes, Map<String, ArrowStyle> styles, double width) {
+        this.drawing = drawing;
+        this.round = round;
+        this.nodes = nodes;
+        this.styles = styles;
+        this.width = width;
+        centre = new Point(width / 2, HEIGHT / 2.0);
+        radius = nodes.size() > 8 ? 148 : 132;
+        nodeRadius = nodes.size() > 8 ? 19 : 22;
+    }
+
+    void draw(boolean isRing) {
+        if (isRing) {
+            drawing.circle(centre, radius, "none", "#c9cdd2", 1.2);
+        }
+        drawPartition();
+        List<Curve> curves = new ArrayList<>();
+        for (Arrow arrow : round.arrows()) {
+            if (nodes.contains(arrow.from()) && nodes.contains(arrow.to())) {
+                long earlier = curves.stream()
+                        .filter(each -> each.arrow().from() == arrow.from()
+                                && each.arrow().to() == arrow.to())
+                        .count();
+                curves.add(curve(arrow, earlier));
+            }
+        }
+        curves.forEach(this::drawArrow);
+        for (int node : nodes) {
+            drawing.group("data-node=\"" + node + "\"", "");
+            drawNode(drawing, place(node), nodeRadius, round.nodes().get(node), Integer.toString(node));
+            drawing.end();
+            taken.add(new Box(place(node), 2 * nodeRadius + 4, 2 * nodeRadius + 4));
+        }
+        List<Arrow> labelled = new ArrayList<>();
+        for (Curve curve : curves) {
+            Arrow arrow = curve.arrow();
+            boolean repeats = labelled.stream()
+                    .anyMatch(
+                            each -> each.from() == arrow.from() && each.label().equals(arrow.label()));
+            boolean isWanted =
+                    curves.size() <= FEW_ARROWS || !arrow.label().content().isEmpty();
+            if (isWanted && !repeats && drawLabel(curve, curves)) {
+                labelled.add(arrow);
+            }
+        }
+    }
+
+    private Point place(int node) {
+        return centre.plus(Point.onCircle((double) nodes.indexOf(node) / nodes.size()), radius);
+    }
+
+    /** Draws a wall from the centre between neighbours that are on different sides. */
+    private void drawPartition() {
+        for (int i = 0; i < nodes.size(); i++) {
+            List<Integer> pair = List.of(nodes.get(i), nodes.get((i + 1) % nodes.size()));
+            if (round.sides().stream().noneMatch(side -> side.containsAll(pair))) {
+                drawing.line(
+                        "M" + centre + "L" + centre.plus(Point.onCircle((i + 0.5) / nodes.size()), radius + 32),
+                        "#c9cdd2",
+                        7,
+                        "");
+            }
+        }
+    }
+
+    /** Bends an arrow along the ring, away from the nodes that it passes, and to the left of one that comes the other way. */
+    private Curve curve(Arrow arrow, long earlier) {
+        Point from = place(arrow.from());
+        Point to = place(arrow.to());
+        if (arrow.from() == arrow.to()) {
+            Point inwards = from.towards(centre);
+            Point edge = from.plus(inwards, nodeRadius - 2);
+            return new Curve(
+                    arrow, edge.plus(inwards.left(), 12), edge.plus(inwards, 70), edge.plus(inwards.left(), -12));
+        }
+        Point middle = from.between(to, 0.5);
+        int apart = Math.abs(nodes.indexOf(arrow.from()) - nodes.indexOf(arrow.to()));
+        int steps = Math.min(apart, nodes.size() - apart);
+        double depth = radius - middle.distance(centre);
+        boolean isAnswered =
+                round.arrows().stream().anyMatch(other -> other.from() == arrow.to() && other.to() == arrow.from());
+        double aside = steps == 1 ? Math.min(2 * depth, 44) : 0;
+        Point bend = middle.plus(from.towards(to).left(), aside + (isAnswered ? 14 : 0) + 20 * Math.min(earlier, 4));
+        if (steps > 1) {
+            bend = bend.plus(middle.towards(centre), 0.7 * Math.max(0, 72 - depth));
+        }
+        return new Curve(
+                arrow, from.plus(from.towards(bend), nodeRadius + 1), bend, to.plus(to.towards(bend), nodeRadius + 3));
+    }
+
+    private void drawArrow(Curve curve) {
+        Arrow arrow = curve.arrow();
+        drawing.group("class=\"message\"", arrow.from() + " → " + arrow.to() + " " + arrow.label());
+        ArrowStyle style = styles.get(arrow.label().type());
+        (round.arrows().size() > MANY_ARROWS ? style.thinner() : style)
+                .draw(drawing, curve.from(), curve.bend(), curve.tip());
+        if (arrow.lost()) {
+            drawLoss(drawing, curve.at(0.6));
+            taken.add(new Box(curve.at(0.6), 16, 16));
+        }
+        drawing.end();
+    }
+
+    static void drawLoss(Drawing drawing, Point at) {
+        drawing.cross(at, 7.5, Drawing.PAPER, 7);
+        drawing.cross(at, 6, Drawing.INK, 3);
+    }
+
+    static void drawNode(Drawing drawing, Point at, double radius, Status status, String label) {
+        String fill = status == Status.LEADING ? "#7a3000" : status == Status.FOLLOWING ? "#d3e1ee" : Drawing.PAPER;
+        drawing.circle(at, radius, fill, status == Status.DOWN ? Drawing.FAINT : Drawing.INK, 2);
+        if (status == Status.LEADING) {
+            drawing.circle(at, radius + 4, "none", Drawing.INK, 2.6);
+        } else if (status == Status.DOWN) {
+            drawing.cross(at, radius, "#c22e0b", 2.6);
+        }
+        if (!label.isEmpty()) {
+            int size = (int) Math.min(radius, 3 * radius / label.length());
+            if (status == Status.DOWN) {
+                drawing.circle(at, radius * 0.68, Drawing.PAPER, "none", 0);
+            }
+            drawing.centred(at, label, size, status == Status.LEADING ? Drawing.PAPER : Drawing.INK);
+        }
+    }
+
+    /**
+     * Writes a label where it hides no node and no other label, and as few arrows as possible.
+     *
+     * @return false if there is no such place; the caption has the message anyway
+     */
+    private boolean drawLabel(Curve curve, List<Curve> all) {
+        Box best = null;
+        List<String> bestLines = List.of();
+        double leastCost = Double.MAX_VALUE;
+        for (int lineWidth : new int[] {200, 130, 112}) {
+            List<String> lines = Drawing.wrap(curve.arrow().label().toString(), LABEL_SIZE, lineWidth);
+            double boxWidth = 6
+                    + lines.stream()
+                            .mapToDouble(line -> BOLD * Drawing.width(line, LABEL_SIZE))
+                            .max()
+                            .orElse(0);
+            List<Box> places = places(curve, boxWidth, LABEL_LINE * lines.size());
+            for (int i = 0; i < places.size(); i++) {
+                Box box = places.get(i);
+                double cost = isFree(box) ? i + 2 * lines.size() + 12 * hiddenPoints(box, all) : Double.MAX_VALUE;
+                if (cost < leastCost) {
+                    leastCost = cost;
+                    best = box;
+                    bestLines = lines;
+                }
+            }
+        }
+        if (best == null) {
+            return false;
+        }
+        taken.add(best);
+        if (!curve.arrow().label().content().isEmpty()) {
+            // with several lists under way, nearness alone does not tell whose label this is
+            drawing.line("M" + curve.at(0.45) + "L" + best.nearest(curve.at(0.45)), Drawing.FAINT, 1, "");
+        }
+        double top = best.middle().y() - best.height() / 2;
+        drawing.rectangle(best.middle().x() - best.width() / 2, top, best.width(), best.height(), Drawing.PAPER);
+        for (int i = 0; i < bestLines.size(); i++) {
+            drawing.centred(
+                    new Point(best.middle().x(), top + LABEL_LINE * (i + 0.5)),
+                    bestLines.get(i),
+                    LABEL_SIZE,
+                    styles.get(curve.arrow().label().type()).colour());
+        }
+        return true;
+    }
+
+    /** Returns places beside an arrow, the nearest first. */
+    private static List<Box> places(Curve curve, double width, double height) {
+        Point left = curve.from().towards(curve.tip()).left();
+        double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;
+        List<Box> places = new ArrayList<>();
+        for (double gap : new double[] {8, 18, 30, 44}) {
+            for (double share : new double[] {0.5, 0.3, 0.7}) {
+                places.add(new Box(curve.at(share).plus(left, clear + gap), width, height));
+                places.add(new Box(curve.at(share).plus(left, -clear - gap), width, height));
+            }
+        }
+        return places;
+    }
+
+    private boolean isFree(Box box) {
+        return Math.abs(box.middle().x() - centre.x()) * 2 + box.width() <= width
+                && Math.abs(box.middle().y() - centre.y()) * 2 + box.height() <= HEIGHT + 4
+                && taken.stream().noneMatch(box::overlaps);
+    }
+
+    private static int hiddenPoints(Box box, List<Curve> curves) {
+        int hidden = 0;
+        for (Curve curve : curves) {
+            for (int i = 0; i <= 16; i++) {
+                hidden += box.overlaps(new Box(curve.at(i / 16.0), 4, 4)) ? 1 : 0;
+            }
+        }
+        return hidden;
+    }
+}

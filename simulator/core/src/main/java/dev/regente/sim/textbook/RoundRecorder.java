@@ -1,0 +1,319 @@
+package dev.regente.sim.textbook;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionMessage;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.recording.MessageLabel;
+import dev.regente.sim.algorithm.Algorithms;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Trace;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.textbook.Round.Action;
+import dev.regente.sim.textbook.Round.Arrow;
+import dev.regente.sim.textbook.Round.Status;
+import dev.regente.sim.textbook.Round.Step;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Watches a run and divides it into rounds. If every message takes the same time, a round is one instant. Otherwise a round
+ * ends when one of its own messages arrives, or when a later timer or fault has an effect. Events that change nothing but
+ * heartbeats and acknowledgements belong to no round.
+ */
+public final class RoundRecorder implements Checker {
+    /** The largest cluster whose rounds can be told. */
+    public static final int MAX_NODES = 100;
+
+    private static final int MAX_ROUNDS = 1_000;
+    private static final int MAX_MESSAGES = 50_000;
+
+    private final Scenario scenario;
+    private final NodeLabels labels;
+    private final AnswerRecorder answer;
+    private final List<Round> rounds = new ArrayList<>();
+    private final Map<Long, SentArrow> arrows = new TreeMap<>();
+    /** For each node, the higher nodes to which it has sent a message since it last heard them. */
+    private final Map<NodeId, Set<Integer>> unanswered = new TreeMap<>();
+
+    private List<List<Integer>> sides;
+    private long lastEventNanos;
+    private boolean cutShort;
+
+    /** Where a message is drawn. */
+    private record SentArrow(Round round, int index) {}
+
+    /**
+     * Creates a recorder for one run of this scenario.
+     *
+     * @throws IllegalArgumentException if it has more than {@value #MAX_NODES} nodes
+     */
+    public RoundRecorder(Scenario scenario) {
+        if (scenario.cluster().ids().size() > MAX_NODES) {
+            throw new IllegalArgumentException("rounds are told for up to " + MAX_NODES + " nodes, not "
+                    + scenario.cluster().ids().size()
+                    + "; try a smaller cluster with --set nodes=8, or look at this one with --html");
+        }
+        this.scenario = scenario.arranged();
+        labels = NodeLabels.of(scenario);
+        answer = new AnswerRecorder(scenario);
+        sides = List.of(labels(this.scenario.cluster().ids()));
+    }
+
+    /** Returns what was recorded; call it after the run. */
+    public Rounds rounds() {
+        Scenario.Cluster cluster = scenario.cluster();
+        Map<Integer, Status> nodes = new LinkedHashMap<>();
+        cluster.ids()
+                .forEach(node -> nodes.put(
+                        labels.label(node),
+                        cluster.down().contains(node)
+                                ? Status.DOWN
+                                : node.equals(cluster.initialLeader()) ? Status.LEADING : Status.RUNNING));
+        Round start = new Round(0, 0, initialSteps(), List.of(), nodes, List.of(labels(cluster.ids())));
+        return new Rounds(scenario.name(), Algorithms.isRing(cluster), start, rounds, cutShort, answer.answer());
+    }
+
+    private List<Step> initialSteps() {
+        List<Step> steps = new ArrayList<>();
+        if (scenario.cluster().initialLeader() != null) {
+            steps.add(step(Action.WAS_LEADER, scenario.cluster().initialLeader()));
+        }
+        scenario.cluster().down().forEach(node -> steps.add(step(Action.IS_DOWN, node)));
+        return steps;
+    }
+
+    @Override
+    public void after(Occurrence event, World world) {
+        answer.after(event, world);
+        if (cutShort) {
+            return;
+        }
+        if (event.kind() == Occurrence.Kind.DROPPED) {
+            if (world.isUp(event.node()) && arrows.containsKey(event.messageNumber())) {
+                lose(arrows.get(event.messageNumber()));
+            }
+            return;
+        }
+        if (event.kind() == Occurrence.Kind.RECEIVED) {
+            unanswered(event.node()).remove(labels.label(event.from()));
+        }
+        List<Occurrence.Sent> sent = event.sent().stream()
+                .filter(each -> answer.counts(event, each.type(), each.message()))
+                .toList();
+        List<Step> steps = decisions(event);
+        steps.addAll(causes(event, world, !sent.isEmpty(), !steps.isEmpty()));
+        if (steps.isEmpty() && sent.isEmpty()) {
+            return;
+        }
+        if (beginsRound(event)) {
+            cutShort = rounds.size() == MAX_ROUNDS || arrows.size() > MAX_MESSAGES;
+            if (cutShort) {
+                return;
+            }
+            List<Step> first = rounds.isEmpty() ? initialSteps() : new ArrayList<>();
+            rounds.add(new Round(
+                    rounds.size() + 1,
+                    event.atNanos(),
+                    first,
+                    new ArrayList<>(),
+                    new LinkedHashMap<>(),
+                    new ArrayList<>()));
+        }
+        Round round = rounds.get(rounds.size() - 1);
+        lastEventNanos = event.atNanos();
+        round.steps().addAll(steps);
+        sent.forEach(each -> send(round, event.node(), each));
+        world.nodes().forEach(node -> round.nodes().put(labels.label(node), status(node, world)));
+        round.sides().clear();
+        round.sides().addAll(sides);
+    }
+
+    private boolean beginsRound(Occurrence event) {
+        if (rounds.isEmpty()) {
+            return true;
+        }
+        SentArrow received = arrows.get(event.messageNumber());
+        if (received != null && received.round().number() == rounds.size()) {
+            return true;
+        }
+        return event.atNanos() > lastEventNanos && (received == null || answer.latencyNanos() > 0);
+    }
+
+    private Status status(NodeId node, World world) {
+        boolean yetToStart =
+                world.incarnation(node) == 0 && !scenario.cluster().down().contains(node);
+        if (!world.isUp(node) && !yetToStart) {
+            return Status.DOWN;
+        }
+        LeaderView view = answer.view();
+        if (view.leads(node, world)
+                || (yetToStart && node.equals(scenario.cluster().initialLeader()))) {
+            return Status.LEADING;
+        }
+        return view.follows(node) != null && view.leads(view.follows(node), world) ? Status.FOLLOWING : Status.RUNNING;
+    }
+
+    private void send(Round round, NodeId from, Occurrence.Sent sent) {
+        MessageLabel label = label(sent.type(), sent.message());
+        int to = labels.label(sent.to());
+        SentArrow arrow = new SentArrow(round, round.arrows().size());
+        arrows.put(sent.number(), arrow);
+        round.arrows().add(new Arrow(labels.label(from), to, label, false));
+        round.steps().add(new Step(Action.SENDS, labels.label(from), label.toString(), List.of(to)));
+        if (sent.to().compareTo(from) > 0) {
+            unanswered(from).add(to);
+        }
+        if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
+            lose(arrow);
+        }
+    }
+
+    private static void lose(SentArrow sent) {
+        Arrow arrow = sent.round().arrows().get(sent.index());
+        sent.round().arrows().set(sent.index(), new Arrow(arrow.from(), arrow.to(), arrow.label(), true));
+        sent.round()
+                .steps()
+                .add(new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to())));
+    }
+
+    /** Returns whom the node of this event suspects, follows or makes the leader. */
+    private List<Step> decisions(Occurrence event) {
+        List<Step> steps = new ArrayList<>();
+        boolean atStart = event.kind() == Occurrence.Kind.STARTED && event.atNanos() == 0;
+        NodeId node = event.node();
+        for (Notice notice : event.notices()) {
+            if (notice instanceof ElectionNotice.Elected
+                    && !(atStart && node.equals(scenario.cluster().initialLeader()))) {
+                steps.add(step(Action.LEADS, node));
+            } else if (notice instanceof ElectionNotice.Suspected suspected) {
+                steps.add(step(Action.SUSPECTS, node, suspected.peer()));
+            } else if (notice instanceof ElectionNotice.LeaderChanged changed
+                    && !atStart
+                    && changed.leader() != null
+                    && !changed.leader().equals(node)) {
+                steps.add(step(Action.FOLLOWS, node, changed.leader()));
+            }
+        }
+        return steps;
+    }
+
+    /** Returns the fault that this event is, or why its node sends or decides. */
+    private List<Step> causes(Occurrence event, World world, boolean sends, boolean decides) {
+        NodeId node = event.node();
+        return switch (event.kind()) {
+            case CRASHED -> List.of(step(Action.CRASHES, node));
+            case PAUSED -> List.of(step(Action.PAUSES, node));
+            case RESUMED -> List.of(step(Action.RESUMES, node));
+            case NETWORK -> networkChange(world);
+            case STARTED, ASKED -> start(event, sends);
+            case TIMER, LINK_DOWN -> sends || decides ? silence(event) : List.of();
+            case RECEIVED -> ringReceipt(event, sends, decides);
+            default -> List.of();
+        };
+    }
+
+    private List<Step> start(Occurrence event, boolean sends) {
+        List<Step> steps = new ArrayList<>();
+        if (event.kind() == Occurrence.Kind.STARTED && event.atNanos() > 0 && LeaderView.PART.equals(event.part())) {
+            steps.add(step(Action.RETURNS, event.node()));
+        }
+        if (sends) {
+            steps.add(step(Action.STARTS_ELECTION, event.node()));
+        }
+        return steps;
+    }
+
+    /** Tells a timeout or a closed connection. */
+    private List<Step> silence(Occurrence event) {
+        NodeId node = event.node();
+        if (event.event() instanceof Event.LinkDown<?> down) {
+            return List.of(step(Action.SUSPECTS, node, down.peer()));
+        }
+        for (Explanation why : event.explanations()) {
+            if (why.key().equals("skips") && !why.details().isEmpty()) {
+                String skipped = labels.text(String.valueOf(why.details().get(0).value()));
+                if (skipped.matches("n[0-9]{1,9}")) {
+                    return List.of(new Step(
+                            Action.NO_ANSWER, labels.label(node), "", List.of(Integer.valueOf(skipped.substring(1)))));
+                }
+            }
+        }
+        if (!unanswered(node).isEmpty()
+                && event.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance)) {
+            return List.of(new Step(Action.NO_ANSWER, labels.label(node), "", List.copyOf(unanswered(node))));
+        }
+        String timer = ((Event.TimerFired<?>) event.event()).timer();
+        return List.of(new Step(Action.TIMER_EXPIRES, labels.label(node), timer, List.of()));
+    }
+
+    /** Tells that a message of a built-in ring is back where it began, or that its receiver discards it. */
+    private List<Step> ringReceipt(Occurrence event, boolean sends, boolean decides) {
+        if (!(event.message() instanceof ElectionMessage message
+                && message.body() instanceof ElectionMessage.RingMessage ring)) {
+            return List.of();
+        }
+        boolean isBack = event.node()
+                .equals(ring.ids().isEmpty() ? ring.node() : ring.ids().get(0));
+        if (!isBack && (sends || decides)) {
+            return List.of();
+        }
+        String label = label(event.messageType(), message).toString();
+        return List.of(new Step(
+                isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.label(event.node()), label, List.of()));
+    }
+
+    private List<Step> networkChange(World world) {
+        List<List<Integer>> now = new ArrayList<>();
+        List<NodeId> rest = new ArrayList<>(world.nodes());
+        while (!rest.isEmpty()) {
+            List<NodeId> side = new ArrayList<>(List.of(rest.remove(0)));
+            for (int i = 0; i < side.size(); i++) {
+                NodeId member = side.get(i);
+                List<NodeId> reached = rest.stream()
+                        .filter(other -> world.passes(member, other) || world.passes(other, member))
+                        .toList();
+                side.addAll(reached);
+                rest.removeAll(reached);
+            }
+            now.add(labels(side).stream().sorted().toList());
+        }
+        boolean same = now.equals(sides) || (now.size() == 1 && sides.size() == 1);
+        sides = now;
+        String groups = String.join(
+                " | ",
+                now.stream()
+                        .map(side -> side.toString().replaceAll("[\\[\\]]", ""))
+                        .toList());
+        return same
+                ? List.of()
+                : List.of(new Step(now.size() == 1 ? Action.HEALS : Action.SPLITS, 0, groups, List.of()));
+    }
+
+    private Set<Integer> unanswered(NodeId node) {
+        return unanswered.computeIfAbsent(node, each -> new TreeSet<>());
+    }
+
+    private MessageLabel label(String type, Object message) {
+        return MessageLabel.of(type, labels.text(Trace.content(type, message)));
+    }
+
+    private Step step(Action action, NodeId node, NodeId... others) {
+        return new Step(action, labels.label(node), "", labels(List.of(others)));
+    }
+
+    private List<Integer> labels(List<NodeId> nodes) {
+        return nodes.stream().map(labels::label).toList();
+    }
+}

@@ -1,0 +1,26 @@
+package dev.regente.sim.textbook;
+
+import java.util.List;
+
+/**
+ * A run, divided into rounds.
+ *
+ * @param name the name of the scenario
+ * @param isRing whether messages travel round a ring
+ * @param start the nodes before anything happens
+ * @param cutShort whether the run has more rounds than were recorded
+ */
+public record Rounds(String name, boolean isRing, Round start, List<Round> all, boolean cutShort, Answer answer) {
+
+    /**
+     * Returns the rounds with these numbers, as far as the run has them.
+     *
+     * @throws IllegalArgumentException if the run ends before the first
+     */
+    public List<Round> part(int first, int last) {
+        if (first < 1 || last < first || first > Math.max(1, all.size())) {
+            throw new IllegalArgumentException("there is no round " + first + "; the last is " + all.size());
+        }
+        return all.subList(first - 1, Math.min(last, all.size()));
+    }
+}

@@ -1,0 +1,41 @@
+package dev.regente.sim.trace;
+
+import dev.regente.sim.scenario.NodeLabels;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Shows the labels of nodes in a line of a trace.  In it, 0 may then be a node. */
+final class TraceLabels {
+    /** A field with a text, a number, or a list without objects. */
+    private static final Pattern FIELD = Pattern.compile(
+            "\"([^\"]+)\":(\"(?:[^\"\\\\]++|\\\\.)*+\"|[0-9]+|\\[(?:[0-9,]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+\\])");
+
+    private static final Set<String> NODE_FIELDS = Set.of("node", "from", "to", "leader", "nodes", "voters", "cuts");
+
+    private TraceLabels() {}
+
+    static String show(String line, NodeLabels labels) {
+        if (labels.equals(NodeLabels.SAME)) {
+            return line;
+        }
+
+        StringBuilder out = new StringBuilder();
+        Matcher field = FIELD.matcher(line);
+        int done = 0;
+        while (field.find()) {
+            out.append(line, done, field.start(2)).append(value(field.group(1), field.group(2), labels));
+            done = field.end();
+        }
+        return out.append(line, done, line.length()).toString();
+    }
+
+    private static String value(String name, String json, NodeLabels labels) {
+        if (name.equals("name")) {
+            return json; // the user's text
+        } else if (!json.startsWith("\"")) {
+            return NODE_FIELDS.contains(name) ? labels.text(labels.numbersIn(json)) : labels.text(json);
+        }
+        return '"' + labels.text(labels.state(name, json.substring(1, json.length() - 1))) + '"';
+    }
+}

@@ -1,0 +1,161 @@
+package dev.regente.sim.playground;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.sim.cli.SimCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.openqa.selenium.Keys;
+
+/** A lecturer enters exercises in the textbook mode. */
+class TextbookIT extends PlaygroundFixture {
+
+    private void settle() {
+        browser.await("!playground.page.textbook.busy");
+    }
+
+    private void enter() {
+        open(page());
+        browser.click("#to-textbook");
+        settle();
+        // keeps what the page would hand to the browser
+        browser.script(
+                "window.saved = {}; Sharing.save = (name, text) => { saved[name] = text; }; Sharing.copy = text => { saved.link = text; }");
+    }
+
+    private void act(String command) {
+        browser.click("#textbook [data-act=" + command + "]");
+        settle();
+    }
+
+    private void clickNode(int id) {
+        browser.click("#book-panel [data-node='" + id + "']");
+        settle();
+    }
+
+    private void select(String name, String value) {
+        browser.click("#book-setup [name=" + name + "] option[value='" + value + "']");
+        settle();
+    }
+
+    private void typeIds(String ids) {
+        browser.type("#book-setup [name=ids]", ids);
+        settle();
+    }
+
+    private String saved(String name) {
+        browser.await("!!saved['" + name + "']");
+        return (String) browser.ask("saved['" + name + "']");
+    }
+
+    @Test
+    void typedExerciseIsSteppedThroughAndSavedAsTheCommandDrawsIt() throws IOException {
+        enter();
+        select("algorithm", "ring");
+        typeIds("P3, P6, P5, P0, P1");
+        clickNode(6);
+        clickNode(5);
+        act("next");
+        browser.press(Keys.ARROW_RIGHT);
+        assertThat(browser.text("#book-caption")).isEqualTo("0 sends ELECTION [5,0] to 1.");
+        assertThat(browser.text("#book-count")).isEqualTo("Messages: 2 sent (2 ELECTION)");
+        browser.picture("textbook");
+        assertThat(browser.accessibilityViolations()).isEmpty();
+        act("last");
+        assertThat(browser.text("#book-answer")).contains("Leader: 5; all running nodes agree.", "8 delivered");
+
+        act("save");
+        act("scenario");
+        Path scenario = Files.writeString(folder.resolve("ring.yaml"), saved("ring.yaml"));
+        Path figure = folder.resolve("ring.svg");
+        assertThat(SimCommand.commandLine()
+                        .execute("run", scenario.toString(), "--lang", "en", "--svg", figure.toString()))
+                .isZero();
+        assertThat(saved("ring.svg")).isEqualTo(Files.readString(figure));
+        assertThat(browser.consoleErrors()).isEmpty();
+    }
+
+    @Test
+    void laterEventsAreSharedAsALink() {
+        enter();
+        act("last");
+        clickNode(7);
+        assertThat(browser.text("#book-caption")).contains("7 comes back.");
+        act("share");
+        String link = saved("link");
+        browser.open("about:blank");
+        open(link.replace("#", "?lang=pt#"));
+        assertThat(browser.text("#book-caption")).contains("7 se recupera.");
+        browser.phone();
+        browser.picture("textbook-phone");
+        assertThat(browser.tooWide()).isFalse();
+        act("leave");
+        assertThat(browser.find("#stage").isDisplayed()).isTrue();
+    }
+
+    @Test
+    void everyPresetEndsWithItsLeader() {
+        enter();
+        List<String> presets =
+                List.of("ring 6", "unordered 5", "worst 5", "best 5", "returns 5", "second 2", "longest 9", "bully 6");
+        assertThat(browser.number("Object.keys(Exercise.PRESETS).length")).isEqualTo(presets.size());
+        for (String preset : presets) {
+            String[] keyAndLeader = preset.split(" ", -1);
+            select("preset", keyAndLeader[0]);
+            act("last");
+            assertThat(browser.text("#book-answer"))
+                    .as(preset)
+                    .startsWith("Leader: " + keyAndLeader[1] + "; all running nodes agree");
+        }
+    }
+
+    @Test
+    void idsAreReadAsPeopleTypeThemAndMistakesAreNamed() {
+        enter();
+        for (String ids : List.of(
+                "0..3",
+                "0-3",
+                "0 to 3",
+                "0 a 3",
+                "0 até 3",
+                "[0, 1, 2, 3]",
+                "p0 p1 p2 e p3",
+                "0-1-2-3",
+                "0 -> 1 → 2;3",
+                "0, 1, ..., 3")) {
+            assertThat(browser.ask("Exercise.parseIds('" + ids + "').join()"))
+                    .as(ids)
+                    .isEqualTo("0,1,2,3");
+        }
+        typeIds("1 2 2");
+        assertThat(browser.text("#book-problem")).contains("2 is there twice");
+        typeIds("1..13");
+        assertThat(browser.text("#book-problem")).contains("2 to 12 ids");
+        typeIds("A B C");
+        assertThat(browser.text("#book-problem")).contains("whole numbers");
+        browser.script(
+                "playground.page.openTextbook({exercise: {...Exercise.PRESETS.bully, algorithm: 'class:Other'}})");
+        browser.awaitText("#book-problem", "no valid exercise");
+    }
+
+    @Test
+    void pageOfARunDrawsARingWithItsListsAndTheNodeZero() throws IOException {
+        Path scenario = Files.writeString(folder.resolve("zero.yaml"), """
+                until: 1s
+                cluster: { algorithm: ring, safety: classic, heartbeat: off, timeout: 2ms, ids: [0, 1, 2, 3, 4], down: [4], starters: [3] }
+                """);
+        Path html = folder.resolve("zero.html");
+        assertThat(SimCommand.commandLine().execute("run", scenario.toString(), "--html", html.toString()))
+                .isZero();
+        browser.open(html.toUri().toString());
+        browser.awaitText("#chapters", "Node 3 leads");
+        assertThat(browser.count("#scene [data-node='0']:not(.database)")).isOne();
+        browser.script("regente.player.seek(3.5)");
+        browser.await("regente.player.stage.labels.some(label => label.text === 'ELECTION [3,0]')");
+        browser.picture("ring-story");
+        assertThat(browser.ask("regente.player.stage.options.links")).isEqualTo("ring");
+    }
+}

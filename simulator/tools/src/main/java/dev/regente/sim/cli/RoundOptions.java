@@ -1,0 +1,109 @@
+package dev.regente.sim.cli;
+
+import dev.regente.sim.scenario.NodeLabels;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.textbook.Captions;
+import dev.regente.sim.textbook.Figure;
+import dev.regente.sim.textbook.Round;
+import dev.regente.sim.textbook.Rounds;
+import dev.regente.sim.view.ViewFiles;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Option;
+
+/** The options that tell or draw a run round by round. */
+final class RoundOptions {
+    @Option(names = "--steps", description = "Tell the election round by round, in sentences.")
+    private boolean steps;
+
+    @Option(names = "--svg", paramLabel = "FILE", description = "Draw the election, with a panel for each round.")
+    private Path svg;
+
+    @Option(names = "--rounds", paramLabel = "FIRST..LAST", description = "With --steps or --svg: only these rounds.")
+    private String range;
+
+    @Option(names = "--nodes", split = ",", paramLabel = "ID", description = "With --svg: draw only these nodes.")
+    private List<Integer> nodes = new ArrayList<>();
+
+    @Option(
+            names = "--lang",
+            paramLabel = "en|pt",
+            description = "The language of rounds, figure and answer (that of the system).")
+    private String language;
+
+    /** Whether the rounds are to be told or drawn. */
+    boolean isGiven() {
+        return steps || svg != null;
+    }
+
+    Captions captions() {
+        return new Captions((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
+    }
+
+    /** Rejects wrong options before the run. */
+    void check(Scenario scenario, boolean printsJson) {
+        if (language != null && !language.matches("(en|pt)([-_][A-Za-z]+)?")) {
+            throw new IllegalArgumentException("--lang is en or pt, not \"" + language + "\"");
+        }
+        if ((range != null && !isGiven()) || (!nodes.isEmpty() && svg == null)) {
+            throw new IllegalArgumentException(
+                    "--rounds chooses a part of --steps or --svg, and --nodes of --svg; give that too");
+        }
+        if (range != null && (!range.matches("[0-9]{1,9}(\\.\\.[0-9]{1,9})?") || first() < 1 || last() < first())) {
+            throw new IllegalArgumentException("--rounds is a range like 1..6, or one round, not \"" + range + "\"");
+        }
+        if (steps && printsJson) {
+            throw new IllegalArgumentException(
+                    "--steps and --json - both write to standard output; give --json a file");
+        }
+        if (svg != null) {
+            ViewFiles.checkWritable("--svg", svg);
+            Figure.nodes(
+                    scenario.cluster().ids().stream()
+                            .map(NodeLabels.of(scenario)::label)
+                            .toList(),
+                    nodes);
+        }
+    }
+
+    private int first() {
+        return range == null ? 1 : Integer.parseInt(range.replaceAll("\\..*", ""));
+    }
+
+    private int last() {
+        return range == null ? Integer.MAX_VALUE : Integer.parseInt(range.replaceAll(".*\\.", ""));
+    }
+
+    /** Prints the rounds if they were asked for, and returns whether it did. */
+    boolean tell(Rounds rounds, PrintWriter out) {
+        if (steps) {
+            for (Round round : rounds.part(first(), last())) {
+                out.println(captions().heading(round));
+                captions().sentences(round).forEach(sentence -> out.println("  " + sentence));
+            }
+            if (rounds.cutShort() && last() > rounds.all().size()) {
+                out.println("the run goes on after round " + rounds.all().size() + "; --trace shows all of it");
+            }
+        }
+        return steps;
+    }
+
+    /** Writes the figure if it was asked for, with advice if it is too long for a slide. */
+    void draw(Rounds rounds, PrintWriter err) throws IOException {
+        if (svg == null) {
+            return;
+        }
+        Files.writeString(svg, new Figure(rounds, captions(), nodes).of(first(), last()));
+        int count = rounds.part(first(), last()).size();
+        if (count > Figure.SLIDE_PANELS) {
+            String cut = count > Figure.MAX_PANELS ? "only the first " + Figure.MAX_PANELS + " of " : "";
+            err.println(svg + " has " + cut + count + " rounds; for a slide, choose a part, like --rounds " + first()
+                    + ".." + (first() + Figure.SLIDE_PANELS - 1) + " (--steps lists the rounds)");
+        }
+    }
+}
