@@ -32,8 +32,8 @@ tests:
     sales: [200ms, 600ms, 800ms, 3s]
   - name: { en: entries of an old leader are replaced, pt: as entradas de um líder antigo são substituídas }
     hint:
-      en: Nodes 1 and 2 have sales that were never committed, where the new leader has others. A follower compares terms, drops what conflicts, and commits only what it has compared. A sale whose entry was replaced is accepted again.
-      pt: Os nós 1 e 2 têm vendas nunca confirmadas em posições nas quais o novo líder tem outras. O seguidor compara os mandatos, descarta as entradas em conflito e só confirma as que comparou. Uma venda cuja entrada foi substituída é aceita de novo.
+      en: Nodes 1 and 2 have sales that were never committed, where the new leader has others. A follower compares terms, drops what conflicts, and commits and acknowledges only what it has compared in this term. A sale whose entry was replaced is accepted again.
+      pt: Os nós 1 e 2 têm vendas nunca confirmadas em posições nas quais o novo líder tem outras. O seguidor compara os mandatos, descarta as entradas em conflito e só confirma as que comparou neste mandato, inclusive ao responder ao líder. Uma venda cuja entrada foi substituída é aceita de novo.
     points: 15
     scenario: split.yaml
     runs: 3
@@ -41,6 +41,7 @@ tests:
       - { scenario: retry.yaml, sales: [850ms] }
       - { scenario: tail.yaml, sales: [320ms to 1, 330ms to 1, 340ms to 1, 350ms to 1, 900ms to 3, 4s] }
       - { scenario: tail.yaml, sales: [320ms to 1, 330ms to 1, 340ms to 1, 350ms to 1, 700ms to 3, 4s] }
+      - { scenario: matched.yaml, sales: [320ms to 1, 330ms to 1, 340ms to 1, 350ms to 1, 1220ms to 3] }
     sales: [400ms, 900ms to 1, 950ms to 1, 1s to 1, 1050ms to 1, 1100ms to 1, 1200ms to 3, 1300ms to 3, 2600ms]
   - name: { en: lost and doubled messages, pt: mensagens perdidas e duplicadas }
     hint:

@@ -52,12 +52,12 @@ tests:
     fixed: [unanswered.yaml, again.yaml, four.yaml]
   - name: { en: an old vote does not count, pt: um voto antigo não conta }
     hint:
-      en: The vote of node 3 for term 1 arrives three seconds late. Node 1 is a candidate in a higher term by then, and alone. Each term counts its votes anew, and a candidate of a lower term gets none.
-      pt: O voto do nó 3 para o mandato 1 chega três segundos atrasado. O nó 1 já é candidato em um mandato maior, e está sozinho. A contagem de votos recomeça a cada mandato, e ninguém vota em um candidato de mandato menor.
+      en: The vote of node 3 for term 1 arrives three seconds late. Node 1 is a candidate in a higher term by then, and alone. Each term counts its votes anew, and a candidate of a lower term gets none, not even one with the higher term in it.
+      pt: O voto do nó 3 para o mandato 1 chega três segundos atrasado. O nó 1 já é candidato em um mandato maior, e está sozinho. A contagem de votos recomeça a cada mandato, e ninguém vota em um candidato de mandato menor, nem mesmo com um voto do mandato atual.
     points: 5
     scenario: late.yaml
     runs: 2
-    fixed: [terms.yaml, lower.yaml]
+    fixed: [terms.yaml, lower.yaml, stale.yaml, { scenario: stale.yaml, set: [faults.0.at=150ms] }]
   - name: { en: an old leader wakes up, pt: um líder antigo acorda }
     hint:
       en: Node 1 led in term 1 and was paused; node 2 leads now, in a higher term. Who follows whom when node 1 sends its next heartbeat? In another run the leader is asked for its vote in a higher term. It steps down, and waits for a leader again.

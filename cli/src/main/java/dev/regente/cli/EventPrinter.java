@@ -17,7 +17,7 @@ import java.util.function.Consumer;
  * seconds, because a rejected peer retries ten times a second. Not thread-safe.
  */
 final class EventPrinter implements Consumer<ElectionEvent> {
-    private static final DateTimeFormatter CLOCK =
+    static final DateTimeFormatter CLOCK =
             DateTimeFormatter.ofPattern("HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneId.systemDefault());
 
     private static final long REPEAT_NANOS = 10_000_000_000L;

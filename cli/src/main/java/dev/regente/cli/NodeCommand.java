@@ -182,6 +182,10 @@ public final class NodeCommand implements Callable<Integer> {
         if (action != null && node.data == null) {
             throw new IllegalArgumentException("replace needs --data DIR, an empty directory");
         }
+        if (observation.messages && events == Events.JSON) {
+            throw new IllegalArgumentException(
+                    "--messages prints text; with --events json, --trace FILE has the messages as JSON");
+        }
         if (probe != null && probe.isZero()) {
             throw new IllegalArgumentException("--probe must be greater than 0");
         }

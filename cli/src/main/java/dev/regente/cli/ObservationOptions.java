@@ -14,6 +14,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -60,6 +62,11 @@ final class ObservationOptions {
             })
     Path trace;
 
+    @Option(
+            names = "--messages",
+            description = "Also print each message that is sent or received, like 2 -> 3 ELECTION, without heartbeats.")
+    boolean messages;
+
     private final Counters counters = new Counters();
 
     static final class HttpAddressConverter implements ITypeConverter<InetSocketAddress> {
@@ -86,9 +93,14 @@ final class ObservationOptions {
         }
         String file = "--trace: " + trace;
         try {
+            List<Consumer<String>> readers = new ArrayList<>();
             if (trace != null) {
-                builder.trace(TraceLog.open(trace, TRACE_BYTES, TRACES_KEPT));
+                readers.add(TraceLog.open(trace, TRACE_BYTES, TRACES_KEPT));
             }
+            if (messages) {
+                readers.add(new MessagePrinter(System.out).start());
+            }
+            readers.stream().reduce(Consumer::andThen).ifPresent(builder::trace);
             file = "--event-log: " + eventLog;
             if (eventLog != null) {
                 builder.listener(EventLog.open(eventLog, id, LOG_BYTES, LOGS_KEPT));

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.kit.FreePorts;
 import dev.regente.kit.ProcessCluster;
+import dev.regente.support.Await;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,10 +14,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -99,5 +103,38 @@ class NodeCommandIT {
             awaitAgreement(List.of(first, third)); // the node with the new disk votes
             assertThat(replaceDisk(second, 2)).contains("this disk has a record of its own");
         }
+    }
+
+    @Test
+    void messagesArePrintedWithOnlyTheJarsThatTheLauncherGivesANode() throws Exception {
+        peers = FreePorts.peers(2);
+        String jars = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(entry -> entry.replace('\\', '/').matches(".*/(cli|election-lib|(election-)?picocli|slf4j)/.*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
+        Set<String> lines = ConcurrentHashMap.newKeySet();
+        try (ProcessCluster nodes = new ProcessCluster(
+                        directory,
+                        2,
+                        id -> List.of(
+                                java,
+                                "-Xmx64m",
+                                "-cp",
+                                jars,
+                                Main.class.getName(),
+                                "node",
+                                "--id",
+                                "" + id,
+                                "--peers",
+                                peers,
+                                "--data",
+                                directory.resolve("n" + id).toString(),
+                                "--messages"))
+                .listener((id, line) -> lines.add(id + ": " + line.substring(line.indexOf(' ') + 1)))) {
+            nodes.startAll();
+            Await.await("a vote at both ends", () -> Stream.of("1: ", "2: ").allMatch(end -> lines.stream()
+                    .anyMatch(line -> line.matches(end + "[12] -> [12] GRANTED term=\\d+"))));
+        }
+        assertThat(lines).noneMatch(line -> line.contains("HEARTBEAT"));
     }
 }

@@ -27,7 +27,8 @@ final class GradeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "DIR",
-            description = "The submissions, as Moodle, Canvas or Gradescope names them, or one for each student.")
+            description =
+                    "The submissions, as a folder or zip file: from Moodle, Canvas or Gradescope, or one for each student.")
     private Path submissions;
 
     @Option(
@@ -114,6 +115,12 @@ final class GradeCommand extends LabCommand.Base {
 
     @Override
     int run(Words words, PrintWriter out) throws IOException {
+        try (Download download = Download.open(submissions, words)) {
+            return gradeAll(download.directory(), words, out);
+        }
+    }
+
+    private int gradeAll(Path directory, Words words, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(lab);
         Lab tests = Lab.read(files).withPoints(weights);
         Lateness lateness = Lateness.of(
@@ -126,10 +133,10 @@ final class GradeCommand extends LabCommand.Base {
         if (secret != null && !Files.isReadable(secret)) {
             throw new IllegalArgumentException(words.say("no-file", secret));
         }
-        GradescopeExport export = GradescopeExport.in(submissions);
+        GradescopeExport export = GradescopeExport.in(directory);
         List<Submission> all = export != null
                 ? export.submissions()
-                : Files.isDirectory(submissions) ? Submission.in(submissions, target) : List.of();
+                : Files.isDirectory(directory) ? Submission.in(directory, target) : List.of();
         if (all.isEmpty()) {
             throw new IllegalArgumentException(words.say("no-submissions", submissions));
         } else if (only != null) {

@@ -26,7 +26,8 @@ record LabFiles(String name, Path directory) {
     private static final Pattern COMMENT = Pattern.compile("(?m)(?<=(/\\*\\*|//) ).+?(?= \\*/$|$)");
 
     /** The bundled labs, in the order of the course. */
-    static final List<String> BUNDLED = List.of("ring", "bully", "partition", "majority", "lease", "detector", "log");
+    static final List<String> BUNDLED =
+            List.of("ring", "bully", "partition", "majority", "lease", "detector", "log", "list-ring");
 
     /**
      * Finds a lab.

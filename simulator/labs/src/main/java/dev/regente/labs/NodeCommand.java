@@ -74,6 +74,11 @@ final class NodeCommand extends LabCommand.Base {
     @Option(names = "--insecure", description = "Let traffic leave this machine without a key.")
     private boolean insecure;
 
+    @Option(
+            names = "--messages",
+            description = "Also print each message that is sent or received, like 2 -> 3 Election, without heartbeats.")
+    private boolean messages;
+
     @Override
     int run(Words words, PrintWriter out) throws IOException, InterruptedException, Program.Unusable {
         Map<NodeId, Address> nodes = nodes(words);
@@ -85,7 +90,8 @@ final class NodeCommand extends LabCommand.Base {
             SocketKernel kernel = new SocketKernel(
                     student.kernels().kernel(lab.successorOnly() ? new SuccessorCheck().restrict(setting) : setting),
                     setting,
-                    lab.successorOnly() ? 0 : WAIT_NANOS);
+                    lab.successorOnly() ? 0 : WAIT_NANOS,
+                    messages);
             NodeReport report = new NodeReport(self, words);
             String cluster = "lab";
             try (NodeStorage storage = NodeStorage.open(Optional.of(disk), cluster, self)) {

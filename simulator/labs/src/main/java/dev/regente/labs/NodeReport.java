@@ -4,8 +4,11 @@ import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.recording.MessageLabel;
 import dev.regente.election.runtime.KernelSetup;
+import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.core.Trace;
 import java.io.PrintWriter;
 import java.time.LocalTime;
 import java.time.ZoneId;
@@ -43,10 +46,27 @@ final class NodeReport implements KernelSetup.Listener {
             say("node-records", name(self), sale.id());
         } else if (notice instanceof SocketKernel.Connected link) {
             say(link.up() ? "node-connected" : "node-disconnected", name(link.peer()));
+        } else if (notice instanceof SocketKernel.Passed passed) {
+            show(passed);
         } else if (notice instanceof SocketKernel.Begun) {
             say("node-begins", name(self));
         } else if (notice instanceof SocketKernel.Failed failed) {
             stop(failed.reason());
+        }
+    }
+
+    private void show(SocketKernel.Passed passed) {
+        Object message = passed.message();
+        String type = message instanceof CountedMessage counted
+                ? counted.type()
+                : message.getClass().getSimpleName();
+        boolean isLiveness =
+                message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
+        if (!isLiveness && !MessageLabel.isRoutine(type)) {
+            add(
+                    name(passed.from()) + " -> " + name(passed.to()) + " "
+                            + MessageLabel.of(type, Trace.content(type, message)),
+                    false);
         }
     }
 

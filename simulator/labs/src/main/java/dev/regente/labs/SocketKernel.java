@@ -33,12 +33,16 @@ final class SocketKernel implements Kernel<Object> {
     /** Published when a connection with a peer opens or closes. */
     record Connected(NodeId peer, boolean up) implements Notice {}
 
+    /** Published for each message that the student's kernel sends or receives, if they are shown. */
+    record Passed(NodeId from, NodeId to, Object message) implements Notice {}
+
     /** Published when the student's kernel has thrown an exception. It gets no more events. */
     record Failed(String reason) implements Notice {}
 
     private final Kernel<Object> student;
     private final Setting setting;
     private final long waitNanos;
+    private final boolean showsMessages;
     private final Set<NodeId> connected = new TreeSet<>();
     private final List<Event<Object>> early = new ArrayList<>();
     private boolean begun;
@@ -48,9 +52,11 @@ final class SocketKernel implements Kernel<Object> {
      * Creates the kernel of a node.
      *
      * @param waitNanos after this time it starts without the missing peers; 0 to wait for all
+     * @param showsMessages whether it publishes {@link Passed}
      */
     @SuppressWarnings("unchecked") // it gets only messages that its own codec has read
-    SocketKernel(Kernel<?> student, Setting setting, long waitNanos) {
+    SocketKernel(Kernel<?> student, Setting setting, long waitNanos, boolean showsMessages) {
+        this.showsMessages = showsMessages;
         this.student = (Kernel<Object>) student;
         this.setting = setting;
         this.waitNanos = waitNanos;
@@ -87,6 +93,9 @@ final class SocketKernel implements Kernel<Object> {
     private void deliver(Event<Object> event, Host<Object> host) {
         try {
             if (!failed) {
+                if (showsMessages && event instanceof Event.Received<Object> received) {
+                    host.publish(new Passed(received.from(), setting.self(), received.message()));
+                }
                 student.on(event, new StudentHost(host));
             }
         } catch (StudentException e) {
@@ -135,6 +144,9 @@ final class SocketKernel implements Kernel<Object> {
                         setting.self() + " sends " + message + " to " + to + ", which does not exist");
             }
             host.send(to, message);
+            if (showsMessages) {
+                host.publish(new Passed(setting.self(), to, message));
+            }
         }
 
         @Override

@@ -2,8 +2,6 @@ package dev.regente.labs;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -11,36 +9,45 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
-/** Collects the Java and Python files of a submission from folders and zip files, also from zip files in zip files. */
+/** Collects the Java and Python files of a submission from folders and archives, also from archives in archives. */
 final class Sources {
+    static final int MAX_ENTRIES = 20_000;
+
     private static final int MAX_FILES = 500;
-    private static final int MAX_ENTRIES = 20_000;
     private static final int MAX_DEPTH = 3;
     private static final int MAX_BYTES = 1_000_000;
-    /** For all contents of zip files: a few bytes can hold terabytes. */
-    private static final long MAX_UNPACKED = 1_000_000_000;
 
     private static final Pattern NOT_OWN_PYTHON = Pattern.compile("(^|[/_])regente\\.py$|(^|/)(site-packages|venv)/");
 
     private final List<JavaSource> files = new ArrayList<>();
     private final List<PythonSource> python = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
+    private final Archives archives = new Archives();
+    private final boolean opensTar;
     private int bytes;
     private int pythonBytes;
-    private long unpacked;
     private int entries;
 
+    private Sources(boolean opensTar) {
+        this.opensTar = opensTar;
+    }
+
     /**
-     * Reads all files that end in {@code .java}, in upper or lower case.
+     * Reads all files that end in {@code .java}, in upper or lower case. Tar archives are opened only if there
+     * is no source outside them: beside a solution they are mostly backups.
      *
      * @throws IOException if one cannot be read, or there are too many; the message says which
      */
     static Sources of(List<Path> places) throws IOException {
-        Sources sources = new Sources();
+        Sources sources = of(places, false);
+        return sources.all().isEmpty() && sources.others.stream().anyMatch(Archives::isTar)
+                ? of(places, true)
+                : sources;
+    }
+
+    private static Sources of(List<Path> places, boolean opensTar) throws IOException {
+        Sources sources = new Sources(opensTar);
         for (Path place : places) {
             sources.add(place);
         }
@@ -64,7 +71,7 @@ final class Sources {
         return all;
     }
 
-    /** The names of the files of other kinds, which nobody reads: texts, pictures, archives that are no zip files. */
+    /** The names of the files of other kinds, which nobody reads: texts, pictures, archives such as {@code .rar}. */
     List<String> others() {
         return others;
     }
@@ -103,8 +110,8 @@ final class Sources {
         } else if ((kind.endsWith(".py") || kind.endsWith(".py.txt"))
                 && !NOT_OWN_PYTHON.matcher(kind).find()) {
             addPython(name, content);
-        } else if (kind.endsWith(".zip") && depth < MAX_DEPTH) {
-            unpack(name, content, depth);
+        } else if ((Archives.isZip(name) || (opensTar && Archives.isTar(name))) && depth < MAX_DEPTH) {
+            archives.read(name, content, (path, written, in) -> addContent(path, in, depth + 1));
         } else {
             others.add(name);
         }
@@ -138,47 +145,5 @@ final class Sources {
                 || name.contains("/__MACOSX/")
                 || name.startsWith(".")
                 || name.contains("/.");
-    }
-
-    /** Reads a zip file by its central directory: the header of an entry need not say how long the entry is. */
-    private void unpack(String name, InputStream content, int depth) throws IOException {
-        int before = entries;
-        Path copy = Files.createTempFile("regente-lab", ".zip");
-        try {
-            copy(name, content, copy);
-            // names in other encodings than UTF-8 would end the reading: any name will do
-            try (ZipFile zip = new ZipFile(copy.toFile(), StandardCharsets.ISO_8859_1)) {
-                for (ZipEntry entry : zip.stream()
-                        .filter(each -> !each.isDirectory())
-                        .limit(MAX_ENTRIES + 1)
-                        .toList()) {
-                    try (InputStream in = zip.getInputStream(entry)) {
-                        addContent(entry.getName().replace('\\', '/'), in, depth + 1);
-                    }
-                }
-            }
-        } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
-            if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
-                throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
-            }
-        } finally {
-            Files.delete(copy);
-        }
-        if (entries == before) {
-            throw new IOException(name + " is no zip file, or an empty one");
-        }
-    }
-
-    private void copy(String name, InputStream content, Path to) throws IOException {
-        byte[] part = new byte[8192];
-        try (OutputStream out = Files.newOutputStream(to)) {
-            for (int read = content.read(part); read > 0; read = content.read(part)) {
-                unpacked += read;
-                if (unpacked > MAX_UNPACKED) {
-                    throw new IOException(name + ": more than " + MAX_UNPACKED / 1_000_000 + " MB are no exercise");
-                }
-                out.write(part, 0, read);
-            }
-        }
     }
 }

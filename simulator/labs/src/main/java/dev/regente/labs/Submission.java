@@ -27,8 +27,8 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
     /** From Canvas: "souzaana_LATE_31415_2718281_Ring.java", with the student's number, then that of the file. */
     private static final Pattern CANVAS = Pattern.compile("([^_]+)_(LATE_)?(\\d+)_(\\d+)_.+");
     /** What students hand in, of which not all can be graded. Other files, such as the grade sheet, are the teacher's. */
-    private static final Pattern HANDED_IN =
-            Pattern.compile("(?i)(.+?)(\\.java|\\.py)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
+    private static final Pattern HANDED_IN = Pattern.compile(
+            "(?i)(.+?)(\\.java|\\.py|\\.tar)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
 
     private record Owner(String id, String name, boolean late) {
         /** Returns null for a file that is no submission. */
@@ -55,7 +55,7 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
     static List<Submission> in(Path directory, Path results) throws IOException {
         List<Path> entries;
         try (Stream<Path> all = Files.list(directory)) {
-            entries = all.filter(entry -> !entry.getFileName().toString().matches("\\..*|__MACOSX"))
+            entries = all.filter(entry -> !isHidden(entry))
                     .filter(entry -> !entry.toAbsolutePath()
                             .normalize()
                             .equals(results.toAbsolutePath().normalize()))
@@ -72,6 +72,17 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
             found.merge(owner.id(), one, Submission::with);
         }
         return List.copyOf(found.values());
+    }
+
+    /** Whether a file is hidden, or the folder that macOS adds to archives. */
+    static boolean isHidden(Path entry) {
+        return entry.getFileName().toString().matches("\\..*|__MACOSX");
+    }
+
+    /** Whether Moodle or Canvas has named this file or folder after a student. */
+    static boolean isNamedByPlatform(Path entry) {
+        String name = entry.getFileName().toString();
+        return MOODLE.matcher(name).matches() || CANVAS.matcher(name).matches();
     }
 
     private Submission with(Submission more) {

@@ -84,7 +84,7 @@ class KernelProcessIT {
 
     /** Whether the grader sends each event, or the other JVM rehearses a run, the result is that of "lab test". */
     @ParameterizedTest
-    @ValueSource(strings = {"ring", "bully", "partition", "majority", "lease", "detector", "log"})
+    @ValueSource(strings = {"ring", "bully", "partition", "majority", "lease", "detector", "log", "list-ring"})
     void verdictsAreThoseOfThisJvm(String name) throws Exception {
         List<String> sources = new ArrayList<>(List.of(Course.solution(name)));
         Course.variants(name).stream()

@@ -60,7 +60,12 @@ class LabFuzz {
     static Stream<byte[]> archives() throws IOException {
         byte[] source = LabFiles.find("ring").text("en/Ring.java").getBytes(UTF_8);
         byte[] packed = zip("src/Ring.java", source, Deflater.BEST_SPEED);
-        return Stream.of(source, packed, zip("inner.zip", packed, Deflater.NO_COMPRESSION));
+        return Stream.of(
+                source,
+                packed,
+                ArchivesTest.gzip(ArchivesTest.tar("./Ring.java", '0', source)),
+                ArchivesTest.tar("Ring.java", '0', source),
+                zip("inner.zip", packed, Deflater.NO_COMPRESSION));
     }
 
     /** The input is handed in as an archive, and as a source. */
@@ -68,7 +73,7 @@ class LabFuzz {
     @FuzzTest
     @Timeout(60)
     void submission(byte[] bytes) throws IOException {
-        for (String name : List.of("lab.zip", "Ring.java")) {
+        for (String name : List.of("lab.zip", "lab.tgz", "Ring.java")) {
             Path file = Files.write(directory.resolve(name), bytes);
             try {
                 Sources.of(List.of(file));

@@ -65,6 +65,7 @@ class NodeCommandIT {
         await(2, said -> said.contains("node 2 LEADS"));
         startConnected(project, peers, 3);
         await(1, said -> said.contains("node 1 follows node 3"));
+        await(1, said -> said.contains("  1 -> 3 Election") && said.contains("  3 -> 1 Coordinator"));
         kill(3);
         await(1, said -> said.substring(said.lastIndexOf("follows node 3"))
                 .lines()
@@ -87,6 +88,7 @@ class NodeCommandIT {
                                 project.toString(),
                                 "--id=" + id,
                                 "--peers=" + peers,
+                                "--messages",
                                 "--lang=en")
                         .redirectErrorStream(true)
                         .redirectOutput(directory.resolve(id + ".log").toFile())

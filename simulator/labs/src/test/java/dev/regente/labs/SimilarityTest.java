@@ -30,6 +30,7 @@ class SimilarityTest {
         String copy = solution.replaceAll("@Override|private |final ", "")
                 .replaceAll("(\\) \\{\n)( +)(?=[a-z])", "$1$2System.out.println(\"aqui\");\n$2")
                 .replaceAll("\\b(\\w+) = (?=\\w+;)", "this.$1 = ")
+                .replaceAll("\\b(\\w+)\\+\\+;", "this.$1++;")
                 .replaceAll("\\bnode\\b", "vizinho")
                 .replaceAll("else \\{(\\s+[^;{}]+;\\s+)\\}", "else $1");
         assertThat(copy).contains("aqui", "this.");
