@@ -10,19 +10,26 @@ import java.io.StringReader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import javax.sql.DataSource;
 import org.h2.tools.RunScript;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * Continues from what release 0.4.0 stored for the jobs below. Its only instance was elected twice, and was killed during a run of each
+ * Continues from what releases stored for the jobs below. The only instance of 0.4.0 was elected twice, and was killed during a run of each
  * job. The files are never generated again.
  */
 class ReleasedJobsIT {
@@ -65,7 +72,7 @@ class ReleasedJobsIT {
     }
 
     private String released(String name) throws Exception {
-        try (InputStream in = getClass().getResourceAsStream("/released/0.4/" + name)) {
+        try (InputStream in = getClass().getResourceAsStream("/released/" + name)) {
             return new String(in.readAllBytes(), UTF_8);
         }
     }
@@ -82,7 +89,7 @@ class ReleasedJobsIT {
         String url = "jdbc:h2:mem:" + UUID.randomUUID();
         try (Connection open = DriverManager.getConnection(url);
                 Instances instances = new Instances()) {
-            RunScript.execute(open, new StringReader(released("tables.sql")));
+            RunScript.execute(open, new StringReader(released("0.4/tables.sql")));
             assertContinues(
                     instances
                             .start(
@@ -92,6 +99,47 @@ class ReleasedJobsIT {
                                     "regente.lease=3s")
                             .getBean(Jobs.class),
                     "2026-12-26T12:02:53Z");
+        }
+    }
+
+    @EnableScheduling
+    static class Billing {
+        private final JdbcTemplate jdbc;
+
+        Billing(DataSource database) {
+            jdbc = new JdbcTemplate(database);
+        }
+
+        @Bean
+        static DataSourceTransactionManager manager(DataSource database) {
+            return new DataSourceTransactionManager(database);
+        }
+
+        @Scheduled(fixedRateString = "P365D")
+        @LeaderOnly(name = "billing", exactlyOnce = true, silenceLimit = "1s")
+        public void bill() {
+            jdbc.update(
+                    "INSERT INTO invoice VALUES (?)",
+                    CurrentSlot.get().orElseThrow().toEpochMilli());
+        }
+    }
+
+    /** Release 0.5.0 had billed the slots 52 and 53 since 1970, and was killed in the transaction of the next one. */
+    @Test
+    void exactlyOnceJobRepeatsItsOpenSlotAndCatchesUp() throws Exception {
+        long period = Duration.ofDays(365).toMillis();
+        List<Long> due = LongStream.rangeClosed(52, Instant.now().toEpochMilli() / period)
+                .mapToObj(number -> number * period)
+                .toList();
+        String url = "jdbc:h2:mem:" + UUID.randomUUID();
+        try (Connection open = DriverManager.getConnection(url);
+                Instances instances = new Instances()) {
+            RunScript.execute(open, new StringReader(released("0.5/exactly-once.sql")));
+            instances.start("new", List.of(Billing.class, Instances.Database.class), "url=" + url, "regente.lease=3s");
+            Supplier<List<Long>> invoices = () ->
+                    OwnConnectionsIT.jdbc(url).queryForList("SELECT slot_millis FROM invoice ORDER BY 1", Long.class);
+            await(() -> invoices.get().contains(due.get(due.size() - 1)), invoices);
+            assertThat(invoices.get()).isEqualTo(due);
         }
     }
 
@@ -109,7 +157,7 @@ class ReleasedJobsIT {
     void kubernetesLeasesAreRead() throws Exception {
         try (KubeApiServer server = KubeApiServer.start(directory);
                 Instances instances = new Instances()) {
-            restore(server, released("leases.json"));
+            restore(server, released("0.4/leases.json"));
             assertContinues(
                     instances
                             .start(
