@@ -300,6 +300,6 @@ public final class JdbcGuard {
      * @throws IllegalStateException if the row is missing
      */
     public long highest(Connection connection) throws SQLException {
-        return callersRow().highest(connection, "");
+        return callersRow().highest(connection);
     }
 }

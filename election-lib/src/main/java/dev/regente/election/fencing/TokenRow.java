@@ -56,8 +56,9 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         if (dialect == Dialect.POSTGRESQL ? admitShared(connection, token) : raise(connection, token)) {
             return;
         }
-        // on MySQL only a locking read is sure to return the current row
-        throw stale(token, highest(connection, dialect == Dialect.MYSQL ? " FOR UPDATE" : ""));
+        throw stale(
+                token,
+                dialect == Dialect.MYSQL ? lockOnMySql(connection, latestRowPrefix(connection)) : highest(connection));
     }
 
     /**
@@ -91,16 +92,39 @@ record TokenRow(Table table, String resource, int waitSeconds) {
             return update(connection, set + " AND token <= ?", token, resource, token);
         }
         // no count of rows decides: with useAffectedRows the driver does not count a row that had the token already
-        long seen = highest(connection, " FOR UPDATE");
+        String prefix = latestRowPrefix(connection);
+        long seen = lockOnMySql(connection, prefix);
         if (seen > token) {
             return false;
         }
         if (seen == token) {
             // an update that changes nothing is not replicated, and on Galera conflicts with no seal on another node
-            update(connection, set, token == Long.MAX_VALUE ? token - 1 : token + 1, resource);
+            update(connection, prefix + set, token == Long.MAX_VALUE ? token - 1 : token + 1, resource);
         }
-        update(connection, set, token, resource);
+        update(connection, prefix + set, token, resource);
         return true;
+    }
+
+    /**
+     * Returns the beginning of a statement that must act on the latest version of the row. With {@code innodb_snapshot_isolation},
+     * MariaDB would refuse it whenever another guarded transaction has committed since this one first read a table.
+     */
+    private String latestRowPrefix(Connection connection) throws SQLException {
+        String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";
+        boolean isOn = Dialect.isMariaDb(connection)
+                && Sql.limited(connection, waitSeconds, sql, new Object[0], show -> {
+                    try (ResultSet row = show.executeQuery()) {
+                        return row.next() && "ON".equals(row.getString(2));
+                    }
+                });
+        // MariaDB's driver sets its time limit in the same way, and only the inner SET STATEMENT counts
+        String limit = waitSeconds > 0 ? ", max_statement_time = " + waitSeconds : "";
+        return isOn ? "SET STATEMENT innodb_snapshot_isolation = OFF" + limit + " FOR " : "";
+    }
+
+    /** Locks the row and returns its token. On MySQL only a locking read is sure to return the latest version. */
+    private long lockOnMySql(Connection connection, String prefix) throws SQLException {
+        return token(connection, prefix + selectToken(connection) + " FOR UPDATE");
     }
 
     /**
@@ -108,8 +132,16 @@ record TokenRow(Table table, String resource, int waitSeconds) {
      *
      * @throws IllegalStateException if there is no row
      */
-    long highest(Connection connection, String lock) throws SQLException {
-        return first(connection, "SELECT token FROM " + table.name() + isResource(connection) + lock, resource)
+    long highest(Connection connection) throws SQLException {
+        return token(connection, selectToken(connection));
+    }
+
+    private String selectToken(Connection connection) throws SQLException {
+        return "SELECT token FROM " + table.name() + isResource(connection);
+    }
+
+    private long token(Connection connection, String select) throws SQLException {
+        return first(connection, select, resource)
                 .orElseThrow(() -> new IllegalStateException("the table " + table.name() + " has no row for '"
                         + resource + "': call prepare(database) once before the first write"));
     }

@@ -51,12 +51,9 @@ public final class BorrowedConnection implements AutoCloseable {
         }
     }
 
-    /** Does the same as {@link #call} on a thread of the library, which has no caller with a transaction. */
-    public static <T extends @Nullable Object> T callOnOwnThread(DataSource database, Work<T> work)
-            throws SQLException {
-        try (BorrowedConnection borrowed = new BorrowedConnection(database)) {
-            return borrowed.run(work);
-        }
+    /** Borrows a connection on a thread of the library, which has no caller with a transaction. */
+    public static BorrowedConnection onOwnThread(DataSource database) throws SQLException {
+        return new BorrowedConnection(database);
     }
 
     /** Whether this is the refusal of a connection that belongs to a transaction of the caller. */
@@ -64,11 +61,13 @@ public final class BorrowedConnection implements AutoCloseable {
         return failure instanceof SQLException e && Dialect.ACTIVE_TRANSACTION.equals(e.getSQLState());
     }
 
-    private <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
+    /** Does work whose statements commit by themselves. May be called repeatedly. */
+    public <T extends @Nullable Object> T run(Work<T> work) throws SQLException {
         try {
-            int before = connection.getNetworkTimeout();
-            socketMillis = before;
-            connection.setNetworkTimeout(Runnable::run, SOCKET_MILLIS);
+            if (socketMillis == null) {
+                socketMillis = connection.getNetworkTimeout();
+                connection.setNetworkTimeout(Runnable::run, SOCKET_MILLIS);
+            }
         } catch (SQLFeatureNotSupportedException e) {
             socketMillis = null;
         }

@@ -41,6 +41,12 @@ public enum Dialect {
         };
     }
 
+    /** Whether the server is MariaDB, also behind the driver of MySQL. Sends nothing to the database. */
+    public static boolean isMariaDb(Connection connection) throws SQLException {
+        return String.valueOf(connection.getMetaData().getDatabaseProductVersion())
+                .contains("MariaDB");
+    }
+
     /** Returns a name as an identifier with exactly this spelling. */
     String quote(String name) {
         String mark = this == MYSQL ? "`" : "\"";

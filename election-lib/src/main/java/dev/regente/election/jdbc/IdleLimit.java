@@ -4,6 +4,8 @@ import dev.regente.election.loop.Log;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * Lets the server end a session that falls silent in its transaction, so that a paused process does not keep its locks. PostgreSQL, MySQL
@@ -13,9 +15,17 @@ public final class IdleLimit {
     private static final Log LOG = Log.of(IdleLimit.class).queued();
     private static final String POSTGRESQL_SETTING = "'idle_in_transaction_session_timeout'";
 
+    private static final List<String> MYSQL_SETTINGS = List.of("wait_timeout");
+    /** Inside a transaction, each of the other three takes the place of {@code wait_timeout} unless it is 0. */
+    private static final List<String> MARIADB_SETTINGS = List.of(
+            "wait_timeout",
+            "idle_transaction_timeout",
+            "idle_write_transaction_timeout",
+            "idle_readonly_transaction_timeout");
+
     private IdleLimit() {}
 
-    /** Sets the limit for the rest of the transaction. Returns what must run after its end, before the connection is used again. */
+    /** Sets the limit for the rest of the transaction. Returns what must run after its end. */
     public static Runnable set(Connection connection, Duration limit) throws SQLException {
         Dialect dialect = Dialect.of(connection);
         long seconds = Math.max(1, limit.plusMillis(999).toSeconds());
@@ -25,21 +35,39 @@ public final class IdleLimit {
                             + " NOT BETWEEN 0.001 AND ?";
             Sql.query(connection, sql.formatted(POSTGRESQL_SETTING), row -> true, seconds + "s", seconds);
         } else if (dialect == Dialect.MYSQL) {
-            long before = Sql.query(connection, "SELECT @@SESSION.wait_timeout", row -> row.getLong(1))
-                    .get(0);
-            if (before > seconds) {
-                Sql.update(connection, "SET SESSION wait_timeout = " + seconds);
-                return () -> restore(connection, before);
-            }
+            return setInSession(connection, seconds);
         }
         return () -> {};
     }
 
-    private static void restore(Connection connection, long seconds) {
-        try {
-            Sql.update(connection, "SET SESSION wait_timeout = " + seconds);
-        } catch (SQLException e) {
-            LOG.warn("the wait_timeout of a connection cannot be restored: {}", Sql.firstLine(e));
-        }
+    /**
+     * MySQL's settings outlast the transaction, and Hibernate may return a connection to its pool as part of the commit. So they are
+     * restored through the driver's own connection if necessary. By then the next borrower may have set a limit too; the session
+     * therefore keeps the application's values itself, and any order of these statements restores them.
+     */
+    private static Runnable setInSession(Connection connection, long seconds) throws SQLException {
+        List<String> settings = Dialect.isMariaDb(connection) ? MARIADB_SETTINGS : MYSQL_SETTINGS;
+        Connection physical = connection.unwrap(Connection.class);
+        Sql.update(
+                connection,
+                assign(
+                        settings,
+                        "@regente_%1$s = COALESCE(@regente_%1$s, @@SESSION.%1$s),"
+                                + " SESSION %1$s = CAST(LEAST(@@SESSION.%1$s, " + seconds + ") AS UNSIGNED)"));
+        return () -> {
+            try {
+                Sql.update(
+                        connection.isClosed() ? physical : connection,
+                        assign(
+                                settings,
+                                "SESSION %1$s = CAST(COALESCE(@regente_%1$s, @@SESSION.%1$s) AS UNSIGNED), @regente_%1$s = NULL"));
+            } catch (SQLException e) {
+                LOG.warn("the wait_timeout of a connection cannot be restored: {}", Sql.firstLine(e));
+            }
+        };
+    }
+
+    private static String assign(List<String> settings, String template) {
+        return settings.stream().map(template::formatted).collect(Collectors.joining(", ", "SET ", ""));
     }
 }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Transaction {
     private static final String SAVEPOINT = "SAVEPOINT regente_transaction";
+    private static final String SETTING = "regente.slot_transaction";
     /** The SQL state "invalid transaction state". Not one that asks for a retry, since a part may be committed. */
     private static final String ENDED = "25000";
 
@@ -66,17 +67,37 @@ public final class Transaction {
 
     /**
      * Watches a transaction that somebody else has begun, and that may have written nothing yet. Returns a step that throws if it has
-     * ended. PostgreSQL needs no mark here, since it refuses every statement of an aborted transaction.
+     * ended. The claim is made only where {@link #needsClaim} says so.
      */
-    public static BorrowedConnection.Work<Boolean> watch(Connection connection) throws SQLException {
+    public static BorrowedConnection.Work<Boolean> watch(Connection connection, Claim claim) throws SQLException {
         if (connection.getAutoCommit()) {
             throw new SQLException("the connection commits each statement by itself, and is in no transaction", ENDED);
         }
-        boolean isMarked = Dialect.of(connection) == Dialect.MYSQL && execute(connection, SAVEPOINT);
+        if (needsClaim(connection)) {
+            claim.make(connection);
+        }
+        BorrowedConnection.Work<Boolean> isSame =
+                Dialect.of(connection) == Dialect.POSTGRESQL ? markWithSetting(connection) : mark(connection, claim);
         return later -> {
-            check(later, any -> !isMarked || execute(later, "RELEASE " + SAVEPOINT));
+            check(later, isSame);
             return true;
         };
+    }
+
+    /**
+     * Whether {@link #watch} must write a row. PostgreSQL and SQLite commit nothing implicitly, and there a write would do harm: it
+     * fixes PostgreSQL's snapshot before the work has sealed a guard, and it takes the only write lock of SQLite.
+     */
+    private static boolean needsClaim(Connection connection) throws SQLException {
+        Dialect dialect = Dialect.of(connection);
+        return dialect != Dialect.POSTGRESQL && dialect != Dialect.SQLITE;
+    }
+
+    /** A local setting ends with its transaction, and unlike a query takes no snapshot. */
+    private static BorrowedConnection.Work<Boolean> markWithSetting(Connection connection) throws SQLException {
+        execute(connection, "SET LOCAL " + SETTING + " = 'open'");
+        return later -> Sql.query(later, "SELECT current_setting(?)", row -> "open".equals(row.getString(1)), SETTING)
+                .get(0);
     }
 
     /** Returns a test of whether the connection is still in its present transaction. */

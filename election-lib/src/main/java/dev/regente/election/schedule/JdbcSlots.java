@@ -171,6 +171,28 @@ public final class JdbcSlots implements SlotStore {
         return update(connection, table(), job, expected, slot);
     }
 
+    /** Adds a row in the caller's transaction. */
+    void insertIn(Connection connection, String job, Slot slot) throws SQLException {
+        insert(connection, table(), job, slot);
+    }
+
+    /** Reads a row in the caller's transaction. */
+    Optional<Slot> readIn(Connection connection, String job) throws SQLException {
+        return read(connection, table(), job);
+    }
+
+    /** Deletes a row in the caller's transaction. */
+    void deleteIn(Connection connection, String job) throws SQLException {
+        table().update(connection, "DELETE FROM %s WHERE job = ?", key(job));
+    }
+
+    void delete(String job) throws SQLException {
+        BorrowedConnection.call(database, connection -> {
+            deleteIn(connection, job);
+            return true;
+        });
+    }
+
     private boolean update(Connection connection, Table found, String job, Slot expected, Slot slot)
             throws SQLException {
         int changed = found.update(

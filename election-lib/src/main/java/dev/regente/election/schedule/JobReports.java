@@ -121,6 +121,19 @@ final class JobReports implements JobNotices {
     }
 
     @Override
+    public void dropped(Instant first, Instant next, int count) {
+        LOG.warn(
+                "{}: {}{} scheduled run(s) did not happen and are dropped, from {} until before {}. No leader was free to run them in"
+                        + " time, and only the newest are caught up; raise catchUp if you need them all",
+                job,
+                count < DueSlots.MOST_COUNTED ? "" : "at least ",
+                count,
+                first,
+                next);
+        missed(count);
+    }
+
+    @Override
     public void givenUp(Instant lastSlot, Instant deployed, int count) {
         LOG.warn(
                 "{}: its schedule has changed, so nothing that was due between its last slot, {}, and {} will run. The new"
@@ -173,7 +186,9 @@ final class JobReports implements JobNotices {
         LOG.queued()
                 .warn(
                         "{}: the slot {} has been running for {} s, and the next one is due. No instance begins another run"
-                                + " until it ends, and other jobs on the same thread wait too. If it hangs, restart this instance",
+                                + " until it ends, and other jobs on the same thread wait too. If it hangs, restart this instance. A"
+                                + " lost database connection hangs for ever unless the driver has a socket timeout: set one, such as"
+                                + " socketTimeout in the JDBC URL",
                         job,
                         slot,
                         millis / 1000);

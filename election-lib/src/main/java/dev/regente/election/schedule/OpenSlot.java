@@ -8,11 +8,14 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A slot of an {@linkplain ScheduledJob#exactlyOnce exactly-once job} that this node has taken. The work begins a transaction, calls
  * {@link #begin}, writes, calls {@link #markDone}, and commits; after any exception it rolls back. When the transaction has ended either
- * way, and before its connection is used again, it calls {@link #end}. Used by one thread.
+ * way, and before its connection is used again, it calls {@link #end}. After a rollback it may call {@link #checkRolledBack} and begin
+ * again. Used by one thread.
  */
 public final class OpenSlot {
     private final JdbcSlots store;
@@ -21,6 +24,10 @@ public final class OpenSlot {
     private final Duration idleLimit;
     private BorrowedConnection.Work<Boolean> checkTransaction = any -> true;
     private Runnable endIdleLimit = () -> {};
+    /** The row that the last transaction wrote at its beginning and deletes at its end; null if it has none. */
+    private @Nullable String attemptRow;
+
+    private boolean hasCommittedPart;
     private boolean isMarked;
     private boolean isLost;
 
@@ -41,9 +48,51 @@ public final class OpenSlot {
         return run.token();
     }
 
-    /** Notes the transaction of this connection, so that {@link #markDone} notices if MySQL has replaced it after a deadlock. */
+    /** Notes the transaction of this connection, so that {@link #markDone} notices if it has ended, as after a deadlock. */
     public void begin(Connection connection) throws SQLException {
-        checkTransaction = Transaction.watch(connection);
+        checkTransaction = Transaction.watch(connection, new Transaction.Claim() {
+            // a new name each time, or a paused leader would keep the row locked against its successor
+            private final String name = "regente-attempt-" + UUID.randomUUID();
+
+            @Override
+            public void make(Connection same) throws SQLException {
+                attemptRow = name;
+                store.insertIn(same, name, new SlotStore.Slot(time(), 0, false));
+            }
+
+            @Override
+            public boolean holds(Connection same) throws SQLException {
+                return store.readIn(same, name).isPresent();
+            }
+        });
+    }
+
+    /**
+     * Checks after a rollback that the transaction has left nothing behind. Call it before you begin another attempt, while you hold no
+     * connection.
+     *
+     * @throws SQLException if that cannot be checked, or if a statement such as {@code TRUNCATE} has committed a part of the
+     *     transaction: do not begin again
+     */
+    public void checkRolledBack() throws SQLException {
+        if (!hasCommittedPart && attemptRow != null && store.read(attemptRow).isPresent()) {
+            hasCommittedPart = true;
+            store.delete(attemptRow);
+        }
+        attemptRow = null;
+        if (hasCommittedPart) {
+            throw new PartialCommitException(time());
+        }
+    }
+
+    /** Whether the failed work is proved to have committed some of its writes. */
+    boolean hasCommittedPart() {
+        try {
+            checkRolledBack();
+        } catch (SQLException e) {
+            // without the database's answer there is no proof
+        }
+        return hasCommittedPart;
     }
 
     /**
@@ -54,6 +103,9 @@ public final class OpenSlot {
      */
     public void markDone(Connection connection) throws SQLException {
         checkTransaction.run(connection);
+        if (attemptRow != null) {
+            store.deleteIn(connection, attemptRow);
+        }
         endIdleLimit = IdleLimit.set(connection, idleLimit);
         if (!store.replaceIn(connection, row, JobRows.encode(run), JobRows.encode(run.asDone()))) {
             isLost = true;

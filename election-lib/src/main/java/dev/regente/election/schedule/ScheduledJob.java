@@ -62,6 +62,11 @@ public final class ScheduledJob {
     /** Held during a poll, and guards the kernels. */
     private final ReentrantLock polling = new ReentrantLock();
 
+    private final FailureStreak failures = new FailureStreak();
+
+    /** Why this process runs the job no more, or null. */
+    private volatile @Nullable String stoppedBecause;
+
     private volatile boolean repeatInterrupted;
     private volatile boolean waitsUntilLate;
     private volatile int maxCatchUp;
@@ -91,7 +96,8 @@ public final class ScheduledJob {
     /** The work of a slot in a transaction. */
     @FunctionalInterface
     public interface TransactionWork {
-        /** Does the work; must not end the transaction. An exception is logged, and the next call tries the slot again. */
+        /** Does the work; must not end the transaction. An exception is logged, and the next call tries the slot again;
+         * after three failures of one slot, only after a pause that doubles from a second to a minute. */
         void run(Instant slot, Connection connection) throws Exception;
     }
 
@@ -135,7 +141,8 @@ public final class ScheduledJob {
      * Creates a job whose work has a transaction of its own on the database of the slots, such as one of a framework, and marks its slot
      * as done in it. Its writes are committed once for each slot. A failed or interrupted slot is tried again, after a pause that doubles
      * from a second to a minute, and holds up the later ones. A slot is given up only when {@linkplain #catchesUp so many} newer ones are
-     * due; by default 10,000.
+     * due; by default 10,000. If a failed attempt is proved to have committed some of its writes, as {@code TRUNCATE} does on MySQL, this
+     * object runs no further slot, and {@link #whyNotRunning} says why.
      */
     public static ScheduledJob exactlyOnce(String name, Schedule schedule, JdbcSlots slots, CommittingWork work) {
         return new ScheduledJob(name, schedule, slots, SlotWork.exactlyOnce(slots, work), Clock.systemUTC());
@@ -213,8 +220,11 @@ public final class ScheduledJob {
         return Optional.ofNullable(schedule.next(clock.now()));
     }
 
-    /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes. */
+    /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes, unless the job has stopped here for good. */
     public Optional<String> whyNotRunning() {
+        if (stoppedBecause != null) {
+            return Optional.of(stoppedBecause);
+        }
         Running run = isExactlyOnce() ? overrun() : null;
         return run == null
                 ? Optional.ofNullable(reports.trouble())
@@ -290,6 +300,9 @@ public final class ScheduledJob {
         }
 
         void run() {
+            if (failures.isPausing(beganMillis) && election.isLeader()) {
+                return;
+            }
             Instant now = clock.now(election);
             JobSettings settings = new JobSettings(
                     work.mode(),
@@ -323,7 +336,11 @@ public final class ScheduledJob {
             // a pool or a file would refuse an interrupted thread, and this node still owes the store its last writes
             wasInterrupted |= Thread.interrupted();
             boolean yields = isExactlyOnce() && ran > 0 && LockHost.millis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
-            if (wasInterrupted || yields || !kernel.needsToken() || !condition.getAsBoolean()) {
+            if (wasInterrupted
+                    || yields
+                    || stoppedBecause != null
+                    || !kernel.needsToken()
+                    || !condition.getAsBoolean()) {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
@@ -344,8 +361,11 @@ public final class ScheduledJob {
                 reports.setTrouble(trouble);
             }
             reports.ran(slot.run().slot(), result);
-            if (work.mode() == Mode.IN_TRANSACTION && result.thrown() instanceof SQLException e) {
-                trouble = "its transaction failed, and is tried again: " + e;
+            if (result.thrown() instanceof PartialCommitException partial) {
+                stoppedBecause = partial.getMessage();
+            } else if (work.mode() == Mode.IN_TRANSACTION && result.thrown() != null) {
+                failures.recordFailure(slot.run().slot(), LockHost.millis());
+                trouble = "its transaction failed, and is tried again: " + result.thrown();
             }
         }
 

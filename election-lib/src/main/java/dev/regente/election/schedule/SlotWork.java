@@ -54,7 +54,11 @@ record SlotWork(Mode mode, Call call) {
             try {
                 work.run(open);
             } catch (Exception e) {
-                if (!open.isLost()) {
+                if (open.hasCommittedPart()) {
+                    PartialCommitException partial = new PartialCommitException(open.time());
+                    partial.addSuppressed(e);
+                    throw partial;
+                } else if (!open.isLost()) {
                     throw e;
                 }
                 LOG.warn("{}: another instance has taken the slot {}, so this run is rolled back", row, open.time());
@@ -85,7 +89,9 @@ record SlotWork(Mode mode, Call call) {
                 case IN_TRANSACTION -> Outcome.UNFINISHED;
                 case EXACTLY_ONCE -> Outcome.FAILED;
             };
-            String next = outcome == Outcome.ENDED ? "" : ", and is tried again unless it was committed";
+            String next = outcome == Outcome.ENDED || e instanceof PartialCommitException
+                    ? ""
+                    : ", and is tried again unless it was committed";
             LOG.error("{}: the slot {} failed{}", job, slot.run().slot(), next, e);
         }
         return new Result(outcome, Duration.ofNanos(NanoClock.nanos() - began), thrown);

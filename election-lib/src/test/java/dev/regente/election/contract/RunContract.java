@@ -78,6 +78,21 @@ abstract class RunContract {
         SlotStoreTest.keepsTheLastSlotOfEachJob(SlotStore.inDatabase(database.pool));
     }
 
+    @Test
+    void failingTransactionShowsInHealthAndIsSlowedDown() throws Exception {
+        next = new JobNode(
+                ScheduledJob.inTransaction("job", slots, SlotStore.inDatabase(database.pool), (slot, connection) -> {
+                    begun.add("attempt");
+                    throw new IllegalStateException("no paper");
+                }));
+        slots.addDue();
+        await(() -> next.lead(2) == 0 && begun.size() == 2);
+        assertThat(next.job.whyNotRunning().orElseThrow()).contains("no paper");
+        long beforeThirdAttempt = System.nanoTime();
+        await(() -> next.lead(2) == 0 && begun.size() == 4);
+        assertThat(Duration.ofNanos(System.nanoTime() - beforeThirdAttempt)).isGreaterThan(Duration.ofMillis(990));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void nextRunWaitsForRunOfOldLeader(boolean inTransaction) throws Exception {

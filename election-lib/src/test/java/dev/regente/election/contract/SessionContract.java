@@ -10,17 +10,21 @@ import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.support.FaultyDataSource;
+import dev.regente.support.JdbcCall;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The library leaves nothing behind: no waiting session, no useless connection, no setting. */
@@ -38,6 +42,33 @@ abstract class SessionContract {
     @BeforeEach
     void open() {
         database = databases.get();
+    }
+
+    /** The silent connection either loses the request, or only the answer. It stays silent until the end of the test. */
+    @ParameterizedTest
+    @CsvSource({"getConnection, false", "executeUpdate, false", "executeUpdate, true"})
+    void renewalSucceedsBesideOneSilentConnection(String silentCall, boolean isCarriedOut) throws Exception {
+        AtomicBoolean isArmed = new AtomicBoolean();
+        CountDownLatch end = new CountDownLatch(1);
+        Candidate leader = new Candidate(JdbcCall.intercept(database.pool, call -> {
+            if (!call.is(silentCall) || !isArmed.getAndSet(false)) {
+                return call.proceed();
+            }
+            if (isCarriedOut) {
+                call.proceed();
+            }
+            end.await();
+            throw new SQLException("the socket has timed out, for the test", "08006");
+        }));
+        RegisterRow held = leader.change(leader.read(), leader.row(1, 1));
+        try {
+            isArmed.set(true);
+            assertThat(leader.change(held, leader.row(1, 2))).isEqualTo(leader.row(1, 2));
+            assertThat(isArmed).isFalse();
+            assertThat(leader.change(leader.row(1, 2), leader.row(1, 3))).isEqualTo(leader.row(1, 3));
+        } finally {
+            end.countDown();
+        }
     }
 
     @Test

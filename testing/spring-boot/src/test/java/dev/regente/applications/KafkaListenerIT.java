@@ -117,6 +117,11 @@ class KafkaListenerIT extends ListenerContract {
         await(() -> health(a).equals("UP {}"), () -> health(a));
     }
 
+    @Test
+    void defaultErrorHandlerSkipsNoMessageThatAFenceRefuses() throws Exception {
+        checkRefusedMessageIsKept(List.of(listener()), "spring.kafka.consumer.fetch-max-wait=20ms");
+    }
+
     static class StopOnError {
         @Bean
         CommonErrorHandler errorHandler() {

@@ -6,9 +6,11 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.NotLeaderException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +91,23 @@ abstract class ListenerContract {
         assertThat(done).isNotDone();
         journal.endSlowMessage();
         done.get();
+    }
+
+    /** Refuses the first message more often than the application's retries allow. */
+    void checkRefusedMessageIsKept(List<Class<?>> beans, String... properties) throws Exception {
+        AtomicInteger refusals = new AtomicInteger();
+        journal.action = message -> {
+            if (message.equals("1") && refusals.incrementAndGet() <= 12) {
+                throw new NotLeaderException("this instance does not lead");
+            } else if (message.equals("bad")) {
+                throw new IllegalArgumentException("this order cannot be handled");
+            }
+        };
+        instances.startLeader("a", beans, properties);
+        instances.send("1", "bad", "2");
+        journal.awaitHandled("2");
+        journal.awaitHandled("1");
+        assertThat(journal.handled).containsExactlyInAnyOrder("a: 1", "a: 2");
     }
 
     @Test

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.amqp.rabbit.config.ContainerCustomizer;
 import org.springframework.amqp.rabbit.config.DirectRabbitListenerContainerFactory;
@@ -63,6 +65,17 @@ class RabbitListenerIT extends ListenerContract {
     @Test
     void transferWaitsForHandlerOfContainerThatTheApplicationHasStopped() throws Exception {
         checkTransferWaitsForHandlerOfStoppedContainer();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "direct"})
+    void messageThatAFenceRefusesGoesBackToTheQueueDespiteRetries(String type) throws Exception {
+        String retry = "spring.rabbitmq.listener." + type + ".retry.";
+        checkRefusedMessageIsKept(
+                List.of(listener()),
+                "spring.rabbitmq.listener.type=" + type,
+                retry + "enabled=true",
+                retry + "initial-interval=1ms");
     }
 
     /** Runs no task, as if the machine were too busy to begin the consumers. */

@@ -31,9 +31,9 @@ record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
         this(new NodeSettings(environment), database);
     }
 
-    /** Returns the lease store. The application's election and those of its job groups use one connection each. */
+    /** Returns the lease store. The application's election and those of its job groups use one connection each, and one more beside a silent one. */
     JdbcRegister register(ElectionProperties properties) {
-        OwnConnections connections = database.connections("elections", 2, (own, random) -> {
+        OwnConnections connections = database.connections("elections", 3, (own, random) -> {
             LeaseStore.Session session = register(own.dataSource(), properties).open(CHECK);
             Candidate row = new Candidate((int) (random % Integer.MAX_VALUE) + 1, random, null, 0, "-", "-");
             Candidate renewed = new Candidate(row.number(), random, null, 1, "-", "-");

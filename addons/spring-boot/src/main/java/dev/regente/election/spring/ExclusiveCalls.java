@@ -2,6 +2,7 @@ package dev.regente.election.spring;
 
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.election.schedule.JobLock;
+import dev.regente.election.schedule.SlotStore;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
@@ -14,13 +15,21 @@ final class ExclusiveCalls {
 
     private final String name;
     private final JobLock lock;
-    /** Such methods needed no table before release 0.4, and must go on where the application cannot have one. */
-    private volatile boolean hasNoTable;
+    private final SlotStore store;
+    /**
+     * Whether the store has ever answered this process. Until it has, a missing table or right lets a call run without the lock: such
+     * methods needed no table before release 0.4, and must go on where the application cannot have one. Each call tries the lock again.
+     */
+    private volatile boolean hasTable;
+
+    private volatile boolean hasLookedForTable;
+    private volatile boolean hasWarned;
 
     private volatile boolean isWaiting;
     private volatile boolean isLateRun;
 
-    ExclusiveCalls(String name, JobLock lock) {
+    ExclusiveCalls(String name, JobLock lock, SlotStore store) {
+        this.store = store;
         this.name = name;
         this.lock = lock;
     }
@@ -30,11 +39,25 @@ final class ExclusiveCalls {
         return isWaiting;
     }
 
+    /** Lets a follower learn that the table exists, so that an error just after its election cannot look like a missing table. */
+    void lookForTableOnce() {
+        if (!hasLookedForTable) {
+            hasLookedForTable = true;
+            try {
+                store.read("regente-table-check");
+                hasTable = true;
+            } catch (IOException | SQLException e) {
+                // the first call on the leader reports it
+            }
+        }
+    }
+
     /** Makes the call unless another is in progress, or the condition is false. Does not wait: the scheduler's thread has other tasks. */
     void run(BooleanSupplier mayRun, Runnable call) {
         boolean isLate = isWaiting;
         isWaiting = false;
         Runnable checked = () -> {
+            hasTable = true;
             isLateRun = isLate;
             try {
                 if (mayRun.getAsBoolean()) {
@@ -45,17 +68,22 @@ final class ExclusiveCalls {
             }
         };
         try {
-            if (hasNoTable) {
-                call.run();
-            } else if (mayRun.getAsBoolean() && !lock.tryRun(checked)) {
+            if (mayRun.getAsBoolean() && !lock.tryRun(checked)) {
+                hasTable = true;
                 // a late run stands in for the calls that the scheduler makes meanwhile, or the delay would be lost
                 isWaiting = !isLateRun;
             }
         } catch (IOException | SQLException e) {
-            if (e instanceof SQLException sql
+            if (!hasTable
+                    && e instanceof SQLException sql
                     && String.valueOf(sql.getSQLState()).startsWith(NO_ACCESS)) {
-                LOG.warn("{} may run on two nodes at once after a change of the leader: {}", name, e.getMessage());
-                hasNoTable = true;
+                if (!hasWarned) {
+                    LOG.warn(
+                            "{} may run on two nodes at once after a change of the leader, until its lock table can be used: {}",
+                            name,
+                            e.getMessage());
+                }
+                hasWarned = true;
                 call.run();
             } else {
                 LOG.warn("{} does not run now, as it is unknown whether another node runs it: {}", name, e.toString());

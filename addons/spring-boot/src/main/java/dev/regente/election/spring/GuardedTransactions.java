@@ -1,29 +1,39 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.NotLeaderException;
 import dev.regente.election.fencing.JdbcGuard;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
+import org.springframework.transaction.IllegalTransactionStateException;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionStatus;
-import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Fences Spring's transactions with a {@link JdbcGuard}. */
 final class GuardedTransactions implements TransactionFence, SmartInitializingSingleton {
+    private static final int MYSQL_READ_ONLY_SERVER = 1290;
+    private static final int ORACLE_READ_ONLY_TRANSACTION = 1456;
+
     private final DatabaseSettings settings;
     private final ObjectProvider<LeaderElection> election;
     private final ObjectProvider<PlatformTransactionManager> managers;
@@ -33,6 +43,8 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
     private final JdbcTemplate jdbc;
     /** Null if a seal must follow the tenant of its thread, and so takes a second connection of the application. */
     private final @Nullable OwnConnections own;
+    /** Where seals get their connections. */
+    private final DataSource sealing;
     /** The last sealed token, by URL, user and resource. */
     private final Map<List<String>, Long> sealed = new ConcurrentHashMap<>();
 
@@ -50,6 +62,7 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         database = bean instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : bean;
         jdbc = new JdbcTemplate(database);
         own = OwnConnections.HAS_HIKARI && HikariCopy.isPool(database) ? settings.sealConnections() : null;
+        sealing = own == null ? database : own.dataSource();
     }
 
     /** Migrations have run by now, and the pool has a free connection, which it may lack at the first seal. */
@@ -62,54 +75,135 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
 
     @Override
     public void atCommit(String resource) {
-        atCommit(resource, CurrentToken.get().orElseGet(() -> election.getObject()
-                .lead()
-                .orElseThrow(() ->
-                        new NotLeaderException("this instance does not lead, and may not write '" + resource + "'"))
-                .token()));
+        OptionalLong current = CurrentToken.get();
+        Optional<Lead> lead =
+                current.isPresent() ? Optional.empty() : election.getObject().lead();
+        if (current.isEmpty() && lead.isEmpty()) {
+            NotLeaderException refusal =
+                    new NotLeaderException("this instance does not lead, and may not write '" + resource + "'");
+            currentTransaction().ifPresent(holder -> FencedTransaction.register(holder, this::markRollbackOnly)
+                    .refuse(refusal));
+            throw refusal;
+        }
+        atCommit(resource, current.orElseGet(() -> lead.get().token()));
     }
 
     @Override
     public void atCommit(String resource, long token) {
-        if (!TransactionSynchronizationManager.isActualTransactionActive()
-                || !TransactionSynchronizationManager.hasResource(database)) {
-            throw new IllegalStateException(
-                    "there is no transaction of the application's DataSource to fence for '" + resource
-                            + "': call this in a @Transactional method that another bean calls, or in a TransactionTemplate");
-        }
+        ConnectionHolder holder = currentTransaction()
+                .orElseThrow(
+                        () -> new IllegalStateException(
+                                "there is no transaction of the application's DataSource to fence for '" + resource
+                                        + "': call this in a @Transactional method that another bean calls, or in a TransactionTemplate."
+                                        + " After a commit, as in a @TransactionalEventListener, use the propagation REQUIRES_NEW"));
         JdbcGuard guard = settings.guard(resource);
-        DataSource sealing = own == null ? database : own.dataSource();
-        // before the seal, whose refusal the caller might catch
-        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            private Runnable endLimit = () -> {};
+        Connection connection = holder.getConnection();
+        FencedTransaction.register(holder, this::markRollbackOnly)
+                .fence(() -> translated(() -> seal(guard, resource, connection, token)), isLate -> {
+                    boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+                    // a late call may come from a flush
+                    if (!isLate && !isReadOnly) {
+                        flushEntities();
+                    }
+                    return withRow(resource, () -> admit(guard, connection, token, isReadOnly));
+                });
+    }
 
-            @Override
-            public void beforeCommit(boolean readOnly) {
-                if (!readOnly) {
-                    flushEntities();
-                    endLimit = waits.during(
-                            resource,
-                            () -> jdbc.execute((Connection it) -> guard.admitAtCommit(sealing, it, token, limit)));
-                }
-            }
-
-            @Override
-            public void afterCompletion(int status) {
-                endLimit.run();
-            }
-        });
-        List<String> row = jdbc.execute((Connection it) ->
-                Arrays.asList(it.getMetaData().getURL(), it.getMetaData().getUserName(), resource));
-        if (sealed.getOrDefault(row, -1L) != token) {
-            // the template only translates errors here: the seal commits on another connection
-            waits.during(
-                    resource,
-                    () -> jdbc.execute((Connection unused) -> {
-                        guard.prepare(sealing);
-                        guard.seal(sealing, token, limit);
-                        return sealed.merge(row, token, Math::max);
-                    }));
+    /** Returns the connection of the current transaction; empty if there is none, or each of its statements commits by itself. */
+    private Optional<ConnectionHolder> currentTransaction() {
+        if (!TransactionSynchronizationManager.isActualTransactionActive()
+                || !TransactionSynchronizationManager.isSynchronizationActive()
+                || !(TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder)) {
+            return Optional.empty();
         }
+        return translated(() -> holder.getConnection().getAutoCommit()) ? Optional.empty() : Optional.of(holder);
+    }
+
+    /** A step that may throw JDBC's exception. */
+    private interface Step<T> {
+        T run() throws SQLException;
+    }
+
+    private <T> T withRow(String resource, Step<T> step) {
+        return waits.during(resource, () -> translated(step));
+    }
+
+    private <T> T translated(Step<T> step) {
+        return jdbc.execute((Connection unused) -> step.run());
+    }
+
+    /** Seals the resource on another connection, unless that has been done under this token. */
+    private long seal(JdbcGuard guard, String resource, Connection connection, long token) throws SQLException {
+        List<String> row = Arrays.asList(
+                connection.getMetaData().getURL(), connection.getMetaData().getUserName(), resource);
+        if (sealed.getOrDefault(row, -1L) == token) {
+            return token;
+        }
+        return withRow(resource, () -> {
+            if (!sealBesideEmptyPool(guard, connection, token)) {
+                guard.prepare(sealing);
+                guard.seal(sealing, token, limit);
+            }
+            return sealed.merge(row, token, Math::max);
+        });
+    }
+
+    /**
+     * Seals for a fence that was created inside a transaction. The check of its own connection would wait for a second connection of the
+     * pool; instead the caller's connection must see the seal. Returns false if the usual way must be taken.
+     */
+    private boolean sealBesideEmptyPool(JdbcGuard guard, Connection connection, long token) throws SQLException {
+        if (own == null || !own.awaitsFirstCheck() || !HikariCopy.isEmpty(database)) {
+            return false;
+        }
+        try (HikariCopy spare = HikariCopy.of(database, "fences", 1)) {
+            guard.prepare(spare);
+            guard.seal(spare, token, limit);
+        }
+        return guard.highest(connection) >= token;
+    }
+
+    /** Checks the token, unless the database lets the transaction write nothing. For many drivers {@code readOnly} is only a hint. */
+    private Runnable admit(JdbcGuard guard, Connection connection, long token, boolean isReadOnly) throws SQLException {
+        // on PostgreSQL the refused lock would abort the transaction
+        if (isReadOnly
+                && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")
+                && "on".equals(jdbc.queryForObject("SHOW transaction_read_only", String.class))) {
+            return () -> {};
+        }
+        try {
+            return guard.admitAtCommit(sealing, DataSourceUtils.getTargetConnection(connection), token, limit);
+        } catch (SQLException e) {
+            if (isReadOnly && refusesWrites(connection, e)) {
+                return () -> {};
+            }
+            throw e;
+        }
+    }
+
+    private static boolean refusesWrites(Connection connection, SQLException e) throws SQLException {
+        return switch (String.valueOf(e.getSQLState())) {
+            case "25006" -> true; // the standard's "read-only SQL transaction"
+            case "S1009" -> connection.isReadOnly(); // MySQL's driver refuses by itself
+            case "HY000" -> e.getErrorCode() == MYSQL_READ_ONLY_SERVER;
+            case "72000" -> e.getErrorCode() == ORACLE_READ_ONLY_TRANSACTION;
+            default -> false;
+        };
+    }
+
+    /** Keeps JPA from writing its pending entities at the commit. Returns false if no manager of the application has a transaction. */
+    private boolean markRollbackOnly() {
+        boolean isMarked = false;
+        for (PlatformTransactionManager manager : managers) {
+            try {
+                manager.rollback(manager.getTransaction(
+                        new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY)));
+                isMarked = true;
+            } catch (IllegalTransactionStateException e) {
+                // this manager has none
+            }
+        }
+        return isMarked;
     }
 
     /** Writes what JPA has kept back. If the guard's row is always the last one that transactions lock, it causes no deadlock. */

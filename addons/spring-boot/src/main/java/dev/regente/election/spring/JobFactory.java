@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
@@ -110,7 +111,7 @@ final class JobFactory {
             String given = properties.resolveStringValue(method.annotation().name());
             JobLock lock = JobLock.of(given == null || given.isEmpty() ? nameWithBean(method) : shorten(given), store);
             setSilenceLimit(method, lock::silenceLimit);
-            method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock));
+            method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock, store));
         }
     }
 
@@ -135,7 +136,8 @@ final class JobFactory {
                         method.name(),
                         schedule.all(),
                         store,
-                        (slot, token) -> method.runSlot(slot, token, method::callForJob));
+                        (slot, token) ->
+                                method.runSlot(slot, token, () -> method.callForJob(MethodInvocation::proceed)));
         if (method.isAsync()) {
             LOG.warn(
                     "{}: a slot counts as done when this method has begun, and a stop does not wait for its end, because it is"

@@ -45,7 +45,8 @@ public class LeaderOnlyConfiguration {
                 groups,
                 new JobListeners(listeners),
                 new JobFactory(stores, beans, settings.usesLeaseStore(), groups),
-                () -> scheduling.stream().findAny().isPresent(),
+                scheduling,
+                beans,
                 stopTimeout);
     }
 

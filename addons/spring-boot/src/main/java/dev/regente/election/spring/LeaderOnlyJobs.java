@@ -16,14 +16,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.BooleanSupplier;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /**
@@ -36,7 +39,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     private final JobGroups groups;
     private final JobListener listener;
     private final JobFactory factory;
-    private final BooleanSupplier isScheduling;
+    private final ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling;
+    private final BeanFactory beans;
     private final Duration stopTimeout;
     private final List<LeaderOnlyMethod> methods = new CopyOnWriteArrayList<>();
     /** The methods of which the log has said that they do nothing on this node. */
@@ -51,12 +55,14 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             JobGroups groups,
             JobListener listener,
             JobFactory factory,
-            BooleanSupplier isScheduling,
+            ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling,
+            BeanFactory beans,
             Duration stopTimeout) {
+        this.beans = beans;
         this.groups = groups;
         this.listener = listener;
         this.factory = factory;
-        this.isScheduling = isScheduling;
+        this.scheduling = scheduling;
         this.stopTimeout = stopTimeout;
     }
 
@@ -97,18 +103,22 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         if (isUsed) {
             prepare(List.copyOf(methods));
         }
-        if (!methods.isEmpty() && !isScheduling.getAsBoolean()) {
+        if (!methods.isEmpty() && !isScheduling()) {
             LOG.warn(
                     "{} have a schedule, and nothing calls them: add @EnableScheduling to the application",
                     methods.stream().map(LeaderOnlyMethod::name).toList());
         }
     }
 
+    private boolean isScheduling() {
+        return scheduling.stream().findAny().isPresent();
+    }
+
     private void prepare(Collection<LeaderOnlyMethod> added) {
         if (mainGroup().election() == null) {
             throw SettingException.noElection("@LeaderOnly methods");
         }
-        factory.createJobs(added, methods, isScheduling.getAsBoolean());
+        factory.createJobs(added, methods, isScheduling());
         for (LeaderOnlyMethod method : added) {
             if (method.job() != null) {
                 method.job().listener(listener);
@@ -120,22 +130,65 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     /** Called by Spring when it begins to schedule. */
     void startSchedule(ScheduledTaskRegistrar registrar) {
         scheduler = registrar;
+        if (SpringReports.HAS_OBSERVATIONS) {
+            RunObservations.ignoreCallsOf(registrar, beans, this::isJob);
+        }
         methods.forEach(this::schedule);
+    }
+
+    /** Whether this is a method with slots, whose runs are observed in place of the scheduler's calls. */
+    private boolean isJob(Class<?> type, Method called) {
+        return jobs().stream()
+                .anyMatch(job ->
+                        type.isInstance(job.target()) && job.method().getName().equals(called.getName()));
+    }
+
+    private Iterable<ScheduledTask> springTasks() {
+        return scheduling.stream()
+                .flatMap(each -> each.getScheduledTasks().stream())
+                .toList();
     }
 
     private void schedule(LeaderOnlyMethod method) {
         ScheduledTaskRegistrar registrar = scheduler;
-        if (registrar != null && method.job() != null) {
-            method.setCheck(new MissedSlots(method, () -> runDue(method)).schedule(registrar));
-        } else if (registrar != null && method.exclusiveCalls() != null) {
+        if (registrar == null) {
+            return;
+        }
+        method.setReports(new SpringReports(method, registrar, this::springTasks));
+        if (method.job() != null) {
+            method.setCheck(new MissedSlots(method, () -> catchUp(method)).schedule(registrar));
+        } else if (method.exclusiveCalls() != null) {
             method.setCheck(new MissedSlots(method, () -> callAgainIfWaiting(method)).schedule(registrar));
         }
     }
 
     private void callAgainIfWaiting(LeaderOnlyMethod method) {
+        method.exclusiveCalls().lookForTableOnce();
         if (method.exclusiveCalls().isWaiting() && !groupOf(method).work().isPaused()) {
             method.callAgain();
         }
+    }
+
+    private void catchUp(LeaderOnlyMethod method) {
+        runDue(method);
+        method.reports().showLastRun();
+        method.takeFailures().forEach(method.reports()::handle);
+    }
+
+    /** Runs the due slots for a call of the scheduler, which then fails as the last of them has. */
+    private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
+        runDue(method);
+        SpringReports reports = method.reports();
+        if (reports == null) {
+            return;
+        }
+        List<Throwable> failures = method.takeFailures();
+        Throwable last = failures.isEmpty() || !method.isAdvisedFirst() ? null : failures.remove(failures.size() - 1);
+        failures.forEach(reports::handle);
+        if (last != null) {
+            throw last;
+        }
+        reports.showFailureAfterThisCall();
     }
 
     private int runDue(LeaderOnlyMethod method) {
@@ -157,11 +210,11 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     Object call(MethodInvocation invocation) throws Throwable {
         LeaderOnlyMethod method = find(invocation);
         if (method != null && method.isCalledByJob()) {
-            return invocation.proceed();
+            return method.proceedForJob(invocation);
         }
         RunningWork work = groupOf(method).work();
         if (method != null && method.job() != null && !work.isOnThisThread() && method.isCalledByScheduler()) {
-            runDue(method);
+            runForScheduler(method);
             return null;
         }
         String name = method == null ? LeaderOnlyMethod.defaultName(invocation.getMethod()) : method.name();
@@ -223,7 +276,11 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             long outerToken = CurrentToken.set(token);
             long start = System.nanoTime();
             try {
-                invocation.proceed();
+                if (method == null) {
+                    invocation.proceed();
+                } else {
+                    method.runWithoutSlot(invocation);
+                }
             } catch (Throwable e) {
                 thrown[0] = e;
             }

@@ -5,13 +5,20 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
@@ -21,8 +28,6 @@ import org.springframework.util.ReflectionUtils;
 
 /** A {@link LeaderOnly} method of one bean, and its job if it has a schedule with fixed times. */
 final class LeaderOnlyMethod {
-    /** The method whose job calls it on this thread, until the call arrives. */
-    private static final ThreadLocal<LeaderOnlyMethod> CALLED_BY_JOB = new ThreadLocal<>();
     /** The method that {@link #callAgain} calls on this thread. */
     private static final ThreadLocal<LeaderOnlyMethod> CALLED_AGAIN = new ThreadLocal<>();
 
@@ -44,6 +49,13 @@ final class LeaderOnlyMethod {
     /** How many calls of the application run. */
     private final AtomicInteger calls = new AtomicInteger();
 
+    /** Continues the call that the job makes on this thread. Unset while the method runs, because it may call itself. */
+    @SuppressWarnings("ThreadLocalUsage") // removed after each call
+    private final ThreadLocal<MethodInterceptor> jobCall = new ThreadLocal<>();
+    /** The failures of slots that the scheduler's {@code ErrorHandler} has not got yet. */
+    private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
+
+    private volatile @Nullable SpringReports reports;
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCalls exclusiveCalls;
@@ -137,6 +149,31 @@ final class LeaderOnlyMethod {
         exclusiveCalls = calls;
     }
 
+    /** Returns null unless the application schedules. */
+    @Nullable
+    SpringReports reports() {
+        return reports;
+    }
+
+    void setReports(SpringReports newReports) {
+        reports = newReports;
+    }
+
+    /** Returns and forgets the failures of slots since the last call, the oldest first. */
+    List<Throwable> takeFailures() {
+        List<Throwable> failures = new ArrayList<>();
+        for (Throwable failure; (failure = unhandled.poll()) != null; ) {
+            failures.add(failure);
+        }
+        return failures;
+    }
+
+    /** Whether an exception of the advice of {@link LeaderOnly} goes straight to the caller, and no other advice could repeat the call. */
+    boolean isAdvisedFirst() {
+        return proxy instanceof Advised advised
+                && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.Redirection;
+    }
+
     /** Sets the task that looks for missed slots. */
     void setCheck(@Nullable ScheduledTask task) {
         check = task;
@@ -156,7 +193,7 @@ final class LeaderOnlyMethod {
         long outerToken = CurrentToken.set(token);
         CurrentSlot.set(slot);
         try {
-            work.call();
+            runAndReport(work);
         } finally {
             CurrentSlot.set(null);
             CurrentToken.set(outerToken);
@@ -164,17 +201,35 @@ final class LeaderOnlyMethod {
         }
     }
 
-    /** Calls the method through its other proxies, without being intercepted again. */
+    private void runAndReport(Callable<?> work) throws Exception {
+        SpringReports spring = reports;
+        if (spring == null) {
+            work.call();
+            return;
+        }
+        try {
+            spring.run(work);
+        } catch (Throwable e) {
+            unhandled.add(e);
+            throw e;
+        }
+    }
+
+    /**
+     * Calls the method through its proxies.
+     *
+     * @param continuation takes the place of the advice of {@link LeaderOnly}
+     */
     @Nullable
-    Object callForJob() throws Exception {
-        CALLED_BY_JOB.set(this);
+    Object callForJob(MethodInterceptor continuation) throws Exception {
+        jobCall.set(continuation);
         try {
             return proxyMethod.invoke(proxy);
         } catch (InvocationTargetException e) {
             ReflectionUtils.rethrowException(e.getCause());
             return null;
         } finally {
-            CALLED_BY_JOB.remove();
+            jobCall.remove();
         }
     }
 
@@ -186,6 +241,23 @@ final class LeaderOnlyMethod {
         } finally {
             CALLED_AGAIN.remove();
         }
+    }
+
+    /** Makes the call of a method without slots. Spring reports its own calls, but not those of {@link #callAgain}. */
+    void runWithoutSlot(MethodInvocation call) throws Throwable {
+        SpringReports spring = reports;
+        if (spring == null || CALLED_AGAIN.get() != this) {
+            call.proceed();
+            return;
+        }
+        spring.run(() -> {
+            try {
+                return call.proceed();
+            } catch (Throwable e) {
+                ReflectionUtils.rethrowException(e);
+                return null;
+            }
+        });
     }
 
     /** Counts a call of the application, until {@link #endCall}. */
@@ -230,13 +302,21 @@ final class LeaderOnlyMethod {
         }
     }
 
-    /** Whether the present call comes from {@link #callForJob}. True only once for each run: a method may call itself. */
+    /** Whether the present call comes from {@link #callForJob}, perhaps repeated by advice such as that of {@code @Retryable}. */
     boolean isCalledByJob() {
-        boolean byJob = CALLED_BY_JOB.get() == this;
-        if (byJob) {
-            CALLED_BY_JOB.remove();
+        return jobCall.get() != null;
+    }
+
+    /** Continues a call that {@link #isCalledByJob}. */
+    @Nullable
+    Object proceedForJob(MethodInvocation call) throws Throwable {
+        MethodInterceptor continuation = jobCall.get();
+        jobCall.remove();
+        try {
+            return continuation.invoke(call);
+        } finally {
+            jobCall.set(continuation);
         }
-        return byJob;
     }
 
     /**

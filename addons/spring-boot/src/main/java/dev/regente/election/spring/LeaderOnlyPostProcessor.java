@@ -8,6 +8,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ClassFilter;
 import org.springframework.aop.MethodMatcher;
 import org.springframework.aop.framework.AbstractAdvisingBeanPostProcessor;
@@ -44,6 +46,14 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
     @SuppressWarnings("serial")
     private final Map<Object, Object> scheduled = Collections.synchronizedMap(new IdentityHashMap<>());
 
+    /** The advice of {@link LeaderOnly}. */
+    record Redirection(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
+        @Override
+        public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+            return jobs.getObject().call(invocation);
+        }
+    }
+
     LeaderOnlyPostProcessor(ObjectProvider<LeaderOnlyJobs> jobs, ConfigurableBeanFactory beans) {
         this.jobs = jobs;
         this.beans = beans;
@@ -61,7 +71,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
                         return annotated.matches(method, type) && !createsComponent(method);
                     }
                 },
-                (MethodInterceptor) invocation -> jobs.getObject().call(invocation));
+                new Redirection(jobs));
         setBeforeExistingAdvisors(true);
         // scheduled methods need not be in an interface
         setProxyTargetClass(true);

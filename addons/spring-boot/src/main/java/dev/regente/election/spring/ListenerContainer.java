@@ -83,6 +83,7 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
         call(container, "setShutdownTimeout", Long.MAX_VALUE / 2);
         // Kafka's container would first handle the rest of its last poll, which has up to 500 records.
         call(call(container, "getContainerProperties"), "setStopImmediate", true);
+        RefusedMessages.keepIn(id, container);
     }
 
     @Override
@@ -171,7 +172,7 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
     }
 
     /** Calls the only method of this name. Returns null if the target has none. */
-    private static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
+    static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
         Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null);
         if (method == null) {
             return null;

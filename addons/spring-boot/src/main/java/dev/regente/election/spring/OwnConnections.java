@@ -38,8 +38,10 @@ final class OwnConnections implements AutoCloseable {
     /** Null while the pool is used. */
     private final AtomicReference<@Nullable HikariCopy> checked = new AtomicReference<>();
 
+    /** Set during {@link #onOwn}, also on the threads that the lease store starts for its statements. */
+    private final ThreadLocal<Boolean> isOnOwn = new InheritableThreadLocal<>();
+
     private volatile @Nullable HikariCopy copy;
-    private volatile @Nullable Thread reader;
     private volatile boolean hasWarned;
     private volatile boolean isClosed;
 
@@ -76,8 +78,13 @@ final class OwnConnections implements AutoCloseable {
         return begins;
     }
 
+    /** Whether own connections are wanted, and have not been checked yet. */
+    boolean awaitsFirstCheck() {
+        return most > 0 && !hasBegun.get();
+    }
+
     private Connection connect() throws SQLException {
-        if (Thread.currentThread() == reader) {
+        if (isOnOwn.get() != null) {
             return copy.borrow();
         }
         // the first caller is about to look for a table, which only the pool may do
@@ -96,11 +103,11 @@ final class OwnConnections implements AutoCloseable {
 
     /** Runs the part of a check that uses an own connection. */
     boolean onOwn(Callable<Boolean> read) throws Exception {
-        reader = Thread.currentThread();
+        isOnOwn.set(true);
         try {
             return read.call();
         } finally {
-            reader = null;
+            isOnOwn.remove();
         }
     }
 

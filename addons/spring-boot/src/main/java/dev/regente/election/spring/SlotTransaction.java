@@ -9,7 +9,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
@@ -113,32 +115,92 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
 
     @Override
     public void run(OpenSlot slot) throws Exception {
-        method.runSlot(slot.time(), slot.token(), () -> commit(slot));
+        method.runSlot(slot.time(), slot.token(), new Attempts(slot)::commit);
     }
 
-    private @Nullable Object commit(OpenSlot slot) throws Exception {
-        TransactionStatus status = manager.getTransaction(definition);
-        try {
+    /**
+     * The transactions of one slot. Advice of the application may call the method several times, so a failed call is rolled back at once,
+     * and a new transaction begins for whatever that advice does next.
+     */
+    private final class Attempts {
+        private final OpenSlot slot;
+        private final Thread thread = Thread.currentThread();
+        /** Null between two transactions. */
+        private @Nullable TransactionStatus status;
+        /** Why no transaction could follow a failed attempt, or null. */
+        private @Nullable Exception obstacle;
+
+        Attempts(OpenSlot slot) {
+            this.slot = slot;
+        }
+
+        @Nullable
+        Object commit() throws Exception {
+            try {
+                begin();
+                method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::attempt));
+                checkMayContinue();
+                // registered after those of the method, so that the row of the slot is locked for the shortest time
+                TransactionSynchronizationManager.registerSynchronization(new MarkDone(slot, connection(), status));
+            } catch (Throwable e) {
+                try {
+                    rollBack();
+                } catch (RuntimeException alsoFailed) {
+                    e.addSuppressed(alsoFailed);
+                }
+                throw e;
+            }
+            manager.commit(status);
+            return null;
+        }
+
+        private @Nullable Object attempt(MethodInvocation call) throws Throwable {
+            checkMayContinue();
+            try {
+                return call.proceed();
+            } catch (Throwable e) {
+                try {
+                    rollBack();
+                    slot.checkRolledBack();
+                    begin();
+                } catch (SQLException | RuntimeException alsoFailed) {
+                    obstacle = alsoFailed;
+                }
+                throw e;
+            }
+        }
+
+        private void checkMayContinue() throws Exception {
+            if (!thread.equals(Thread.currentThread())) {
+                throw new IllegalStateException(
+                        "advice has moved " + method.name()
+                                + " to another thread, where it would run outside the transaction of its slot: remove that advice");
+            } else if (obstacle != null) {
+                throw obstacle;
+            }
+        }
+
+        private void begin() throws SQLException {
+            status = manager.getTransaction(definition);
             if (!status.isNewTransaction() || !TransactionSynchronizationManager.hasResource(database)) {
                 throw new IllegalStateException(
                         "the transaction manager has not begun a transaction of its own with a JDBC"
                                 + " connection. With JPA, it needs the JpaDialect of your provider");
             }
-            Connection connection = DataSourceUtils.getConnection(database);
-            slot.begin(connection);
-            method.callForJob();
-            // registered after those of the method, so that the row of the slot is locked for the shortest time
-            TransactionSynchronizationManager.registerSynchronization(new MarkDone(slot, connection, status));
-        } catch (Throwable e) {
-            try {
-                manager.rollback(status);
-            } catch (RuntimeException alsoFailed) {
-                e.addSuppressed(alsoFailed);
-            }
-            throw e;
+            slot.begin(DataSourceUtils.getConnection(database));
         }
-        manager.commit(status);
-        return null;
+
+        private Connection connection() {
+            return DataSourceUtils.getTargetConnection(DataSourceUtils.getConnection(database));
+        }
+
+        private void rollBack() {
+            TransactionStatus open = status;
+            status = null;
+            if (open != null) {
+                manager.rollback(open);
+            }
+        }
     }
 
     private record MarkDone(OpenSlot slot, Connection connection, TransactionStatus status)

@@ -64,9 +64,9 @@ class ElectionEndpointTest {
             again.setEndpoint(endpoint);
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             again.run();
-            jobs.jobs()
+            jobs.jobs().get(0).runSlot(Instant.EPOCH, FakeElection.TOKEN, () -> jobs.jobs()
                     .get(0)
-                    .runSlot(Instant.EPOCH, FakeElection.TOKEN, jobs.jobs().get(0)::callForJob);
+                    .callForJob(call -> call.proceed()));
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             assertThat(again.answers())
                     .hasSize(4)

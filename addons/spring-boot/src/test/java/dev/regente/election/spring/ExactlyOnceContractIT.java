@@ -24,15 +24,21 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -62,6 +68,9 @@ class ExactlyOnceContractIT {
     private static MariaDb mariaDb;
     /** What the job does after its write. */
     private static volatile Consumer<JdbcTemplate> afterWrite;
+
+    /** How often the job's advice calls it. */
+    private static volatile int attempts;
 
     private final List<AnnotationConfigApplicationContext> contexts = new ArrayList<>();
     private String url;
@@ -132,6 +141,28 @@ class ExactlyOnceContractIT {
         }
     }
 
+    /** Retries as {@code @Retryable} does, and ignores the last failure if that asks for it, as a {@code @Recover} method does. */
+    private static Object retry(MethodInvocation call) throws Throwable {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return ((ProxyMethodInvocation) call).invocableClone().proceed();
+            } catch (RuntimeException e) {
+                if (attempt == attempts && e instanceof CancellationException) {
+                    return null;
+                } else if (attempt == attempts) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    /** The advice of the job is that of {@link LeaderOnly} at 0, and that of {@code @Transactional} at 1. */
+    private void addRetryAt(int position, int times) {
+        attempts = times;
+        ((Advised) contexts.get(0).getBean(Billing.class))
+                .addAdvice(position, (MethodInterceptor) ExactlyOnceContractIT::retry);
+    }
+
     static class WithJpa extends WithJdbc {
         @Bean
         LocalContainerEntityManagerFactoryBean entities(FaultyDataSource calls) {
@@ -174,7 +205,11 @@ class ExactlyOnceContractIT {
     }
 
     private void useDatabase(String name) {
-        url = name.equals("PostgreSQL") ? postgres.url() : mariaDb.url("test");
+        url = switch (name) {
+            case "PostgreSQL" -> postgres.url();
+            case "MariaDB" -> mariaDb.url("test");
+            default -> OwnConnectionsIT.newDatabase();
+        };
         own = newPool(url);
         jdbc = new JdbcTemplate(own);
         jdbc.execute("DROP TABLE IF EXISTS invoice, regente_slots");
@@ -281,9 +316,80 @@ class ExactlyOnceContractIT {
                 .containsOnly(Connection.TRANSACTION_REPEATABLE_READ, jdbc.queryForObject(idleLimit, String.class));
     }
 
-    /** After a deadlock MariaDB rolls back and goes on in a new transaction. PostgreSQL refuses all statements after an error. */
     @ParameterizedTest
-    @CsvSource({"PostgreSQL, SELECT 1 / 0", "MariaDB, ROLLBACK"})
+    @CsvSource({
+        "PostgreSQL, JDBC, 0",
+        "PostgreSQL, JDBC, 1",
+        "PostgreSQL, JDBC, 2",
+        "MariaDB, JDBC, 1",
+        "H2, JPA, 0",
+        "H2, JPA, 1",
+        "H2, JPA, 2"
+    })
+    void onlyTheSuccessfulAttemptOfARetriedJobIsCommitted(String database, String manager, int position)
+            throws Exception {
+        useDatabase(database);
+        Instance instance = start(manager, "1m");
+        addRetryAt(position, 3);
+        makeSlotDue();
+        AtomicInteger calls = new AtomicInteger();
+        afterWrite = inJob -> {
+            if (calls.incrementAndGet() < 3) {
+                throw new IllegalStateException("the tax service does not answer");
+            }
+        };
+        instance.poll(token++);
+        assertThat(invoices()).containsExactly(due.toEpochMilli());
+        assertThat(instance.job().whyNotRunning()).isEmpty();
+        assertThat(jdbc.queryForList("SELECT job FROM regente_slots", String.class))
+                .noneMatch(row -> row.contains("attempt"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"JDBC, 0", "JDBC, 2", "JPA, 1"})
+    void slotIsDoneWithoutWritesIfAdviceIgnoresTheFailure(String manager, int position) throws Exception {
+        useDatabase("H2");
+        Instance instance = start(manager, "1m");
+        addRetryAt(position, 2);
+        makeSlotDue();
+        afterWrite = inJob -> {
+            throw new CancellationException();
+        };
+        pollUntilDone(instance);
+        assertThat(invoices()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"MariaDB, false", "MariaDB, true", "H2, false"})
+    void jobStopsAfterAnImplicitCommitUntilARestart(String database, boolean thenThrows) throws Exception {
+        useDatabase(database);
+        jdbc.execute("CREATE TABLE IF NOT EXISTS staging (n INT)");
+        Instance instance = start("JDBC", "30ms");
+        addRetryAt(1, 3);
+        makeSlotDue();
+        afterWrite = inJob -> {
+            inJob.execute("TRUNCATE TABLE staging");
+            if (thenThrows) {
+                throw new IllegalStateException("a failure after the commit");
+            }
+        };
+        for (int poll = 0; poll < 3; poll++) {
+            instance.poll(token++);
+        }
+        assertThat(invoices()).hasSize(1);
+        assertThat(instance.job().whyNotRunning().orElseThrow()).contains("TRUNCATE", due.toString());
+        assertThat(SlotStore.inDatabase(own).read("billing").orElseThrow().done())
+                .isFalse();
+
+        jdbc.update("DELETE FROM invoice");
+        afterWrite = any -> {};
+        pollUntilDone(start("JDBC", "30ms"));
+        assertThat(invoices()).containsExactly(due.toEpochMilli());
+    }
+
+    /** After a deadlock MariaDB and H2 roll back and go on in a new transaction. PostgreSQL refuses all statements after an error. */
+    @ParameterizedTest
+    @CsvSource({"PostgreSQL, SELECT 1 / 0", "PostgreSQL, ROLLBACK", "MariaDB, ROLLBACK", "H2, ROLLBACK"})
     void slotStaysOpenIfTheJobHasSwallowedTheEndOfItsTransaction(String database, String statement) throws Exception {
         useDatabase(database);
         Instance instance = start("JDBC", "1m");

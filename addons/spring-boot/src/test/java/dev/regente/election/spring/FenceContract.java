@@ -3,6 +3,7 @@ package dev.regente.election.spring;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.fencing.JdbcGuard;
@@ -20,15 +21,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -40,6 +46,8 @@ import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionException;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -54,7 +62,63 @@ abstract class FenceContract {
 
     enum Manager {
         JDBC,
-        JPA
+        JPA,
+        /** Hibernate returns the connection to the pool as part of the commit. */
+        JPA_RELEASING
+    }
+
+    /** Where in a transaction the fenced method is called. */
+    enum Phase {
+        BODY,
+        BEFORE_COMMIT,
+        BEFORE_COMPLETION,
+        AFTER_COMMIT,
+        AFTER_COMPLETION;
+
+        void call(Runnable method) {
+            if (this == BODY) {
+                method.run();
+                return;
+            }
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    callIn(BEFORE_COMMIT, method);
+                }
+
+                @Override
+                public void beforeCompletion() {
+                    callIn(BEFORE_COMPLETION, method);
+                }
+
+                @Override
+                public void afterCommit() {
+                    callIn(AFTER_COMMIT, method);
+                }
+
+                @Override
+                public void afterCompletion(int status) {
+                    callIn(AFTER_COMPLETION, method);
+                }
+            });
+        }
+
+        private void callIn(Phase present, Runnable method) {
+            if (this == present) {
+                method.run();
+            }
+        }
+    }
+
+    /** What happens to the token 1 that the fenced method uses. */
+    enum Token {
+        CURRENT,
+        /** It was sealed here, and has been replaced since. */
+        REPLACED,
+        /** As before, and the method catches the refusal and writes. */
+        REPLACED_AND_CAUGHT,
+        /** As before, and the method throws after its write. */
+        REPLACED_AND_FAILING
     }
 
     @Entity
@@ -64,7 +128,9 @@ abstract class FenceContract {
         long token;
     }
 
-    record UsesFence(TransactionFence fence) {}
+    record UsesFence(TransactionFence get) implements Supplier<TransactionFence> {}
+
+    record UsesLazyFence(@Lazy TransactionFence get) implements Supplier<TransactionFence> {}
 
     abstract String url();
 
@@ -80,12 +146,16 @@ abstract class FenceContract {
         final EntityManagerFactory entities;
 
         Instance(Manager kind, String timeout) {
+            this(kind, timeout, 1, UsesFence.class);
+        }
+
+        Instance(Manager kind, String timeout, int connections, Class<? extends Supplier<TransactionFence>> user) {
             HikariDataSource pool = new HikariDataSource();
             pool.setDataSource(driver);
-            pool.setMaximumPoolSize(1);
+            pool.setMaximumPoolSize(connections);
             pool.setConnectionTimeout(300_000);
             resources.add(pool);
-            entities = kind == Manager.JPA ? entities(pool) : null;
+            entities = kind == Manager.JDBC ? null : entities(pool, kind);
             PlatformTransactionManager manager =
                     entities == null ? new DataSourceTransactionManager(pool) : new JpaTransactionManager(entities);
             AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
@@ -94,12 +164,12 @@ abstract class FenceContract {
                     .addFirst(new MapPropertySource("test", Map.of("regente.fence-timeout", timeout)));
             context.registerBean(DataSource.class, () -> pool);
             context.registerBean(PlatformTransactionManager.class, () -> manager);
-            context.register(FenceAutoConfiguration.class, UsesFence.class);
+            context.register(FenceAutoConfiguration.class, user);
             context.refresh();
             resources.add(context);
             jdbc = new JdbcTemplate(pool);
             transactions = new TransactionTemplate(manager);
-            fence = context.getBean(UsesFence.class).fence();
+            fence = context.getBean(user).get();
             waits = context.getBean(FenceWaits.class);
         }
 
@@ -121,11 +191,15 @@ abstract class FenceContract {
         }
     }
 
-    private EntityManagerFactory entities(DataSource pool) {
+    private EntityManagerFactory entities(DataSource pool, Manager kind) {
         LocalContainerEntityManagerFactoryBean factory = new LocalContainerEntityManagerFactoryBean();
         factory.setDataSource(pool);
         factory.setJpaVendorAdapter(new HibernateJpaVendorAdapter());
         factory.setManagedTypes(PersistenceManagedTypes.of(Shipment.class.getName()));
+        if (kind == Manager.JPA_RELEASING) {
+            factory.setJpaPropertyMap(
+                    Map.of("hibernate.connection.handling_mode", "DELAYED_ACQUISITION_AND_RELEASE_AFTER_TRANSACTION"));
+        }
         factory.afterPropertiesSet();
         resources.add(factory::destroy);
         return factory.getObject();
@@ -167,7 +241,7 @@ abstract class FenceContract {
 
     /** What the successor reads after its call is final, wherever the old leader was paused: in its seal, its work or its commit. */
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(names = {"JDBC", "JPA"})
     void successorGoesOnAfterPauseBeforeEachStatement(Manager manager) {
         Instance old = new Instance(manager, "1s");
         Instance next = new Instance(Manager.JDBC, LONG);
@@ -254,7 +328,9 @@ abstract class FenceContract {
             paused.setAutoCommit(false);
             guard.admit(paused, 1);
             assertThatThrownBy(() -> instance.fenced(2, () -> instance.ship(2)))
-                    .isInstanceOf(DataAccessException.class);
+                    .isInstanceOf(DataAccessException.class)
+                    .as("the fence's own limit ends the wait, not that of the server")
+                    .hasMessageNotContaining("Lock wait timeout");
             assertThat(well.andFencesPass(instance.waits).trouble())
                     .get()
                     .asString()
@@ -265,10 +341,149 @@ abstract class FenceContract {
         assertThat(shipped(outside)).containsExactly(2L);
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void staleLeaderCommitsInNoPhaseAndWithNoPropagation(Manager manager) {
+        Instance instance = new Instance(manager, LONG, 2, UsesFence.class);
+        instance.fenced(1, () -> {});
+        SoftAssertions table = new SoftAssertions();
+        for (Token token : Token.values()) {
+            for (Phase phase : Phase.values()) {
+                for (Propagation propagation : Propagation.values()) {
+                    for (boolean isReadOnly : List.of(false, true)) {
+                        String row = "%s, %s, %s, read-only %s".formatted(token, phase, propagation, isReadOnly);
+                        boolean isFenced = callFencedMethod(instance, token, phase, propagation, isReadOnly);
+                        boolean hasWritten = instance.jdbc.update("DELETE FROM shipment") > 0;
+                        if (token != Token.CURRENT || !isFenced) {
+                            table.assertThat(hasWritten).as(row).isFalse();
+                        } else if (canBeFenced(manager, phase, propagation, isReadOnly)) {
+                            table.assertThat(hasWritten).as(row).isTrue();
+                        }
+                        if (token == Token.CURRENT && canBeFenced(manager, phase, propagation, isReadOnly)) {
+                            table.assertThat(isFenced).as(row).isTrue();
+                        }
+                    }
+                }
+            }
+            outside.update("UPDATE regente_fencing SET token = 2 WHERE resource = 'orders'");
+        }
+        table.assertAll();
+    }
+
+    /** After its commit JPA has no transaction to join, and Hibernate has no savepoints. */
+    private static boolean canBeFenced(Manager manager, Phase phase, Propagation propagation, boolean isReadOnly) {
+        boolean canJoin = !isReadOnly && (manager == Manager.JDBC || phase.compareTo(Phase.AFTER_COMMIT) < 0);
+        return switch (propagation) {
+            case REQUIRES_NEW -> true;
+            case REQUIRED, SUPPORTS, MANDATORY -> canJoin;
+            case NESTED -> canJoin && manager == Manager.JDBC && phase != Phase.AFTER_COMPLETION;
+            case NOT_SUPPORTED, NEVER -> false;
+        };
+    }
+
+    /** Returns whether the call of the fence has returned. */
+    private boolean callFencedMethod(
+            Instance instance, Token token, Phase phase, Propagation propagation, boolean isReadOnly) {
+        TransactionTemplate caller = new TransactionTemplate(instance.transactions.getTransactionManager());
+        caller.setReadOnly(isReadOnly);
+        TransactionTemplate method = new TransactionTemplate(instance.transactions.getTransactionManager());
+        method.setPropagationBehavior(propagation.value());
+        AtomicBoolean isFenced = new AtomicBoolean();
+        Runnable body = () -> {
+            try {
+                instance.fence.atCommit("orders", 1);
+                isFenced.set(true);
+            } catch (StaleTokenException e) {
+                if (token != Token.REPLACED_AND_CAUGHT) {
+                    throw e;
+                }
+            }
+            instance.jdbc.update("INSERT INTO shipment VALUES (1)");
+            if (token == Token.REPLACED_AND_FAILING) {
+                throw new IllegalStateException("a failure of the application");
+            }
+        };
+        commits(() -> caller.executeWithoutResult(
+                status -> phase.call(() -> commits(() -> method.executeWithoutResult(inner -> body.run())))));
+        return isFenced.get();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"BEFORE_COMMIT", "AFTER_COMMIT", "AFTER_COMPLETION"})
+    void newTransactionOfACallbackLocksNothingBeforeItsOwnCommit(Phase phase) {
+        Instance instance = new Instance(Manager.JDBC, LONG, 2, UsesFence.class);
+        TransactionTemplate own = new TransactionTemplate(instance.transactions.getTransactionManager());
+        own.setPropagationBehavior(Propagation.REQUIRES_NEW.value());
+        List<Throwable> refusals = new ArrayList<>();
+        instance.transactions.executeWithoutResult(
+                status -> phase.call(() -> refusals.add(catchThrowable(() -> own.executeWithoutResult(inner -> {
+                    instance.fence.atCommit("orders", 1);
+                    outside.update("UPDATE regente_fencing SET token = 2");
+                })))));
+        assertThat(refusals).singleElement().isInstanceOf(StaleTokenException.class);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"JDBC", "JPA"})
+    void refusalInBeforeCommitReachesTheCallerOrRollsBack(Manager manager) {
+        Instance instance = new Instance(manager, LONG);
+        instance.fenced(2, () -> {});
+        assertThatThrownBy(() -> instance.transactions.executeWithoutResult(status -> {
+                    instance.ship(1);
+                    Phase.BEFORE_COMMIT.call(() -> instance.fence.atCommit("orders", 1));
+                }))
+                .isInstanceOf(StaleTokenException.class);
+        for (Phase write : List.of(Phase.BODY, Phase.BEFORE_COMPLETION)) {
+            assertThatThrownBy(
+                            () -> instance.transactions.executeWithoutResult(status -> Phase.BEFORE_COMMIT.call(() -> {
+                                assertThatThrownBy(() -> instance.fence.atCommit("orders", 1))
+                                        .isInstanceOf(StaleTokenException.class);
+                                write.call(() -> instance.ship(1));
+                            })))
+                    .isInstanceOfAny(TransactionException.class, DataAccessException.class);
+        }
+        assertThat(shipped(outside)).isEmpty();
+    }
+
     @Test
-    void readOnlyTransactionSeals() {
+    void caughtRefusalOfTheSealRollsBack() {
+        Instance instance = new Instance(Manager.JDBC, LONG);
+        instance.fenced(2, () -> {});
+        assertThatThrownBy(() -> instance.transactions.executeWithoutResult(status -> {
+                    assertThatThrownBy(() -> instance.fence.atCommit("orders", 1))
+                            .isInstanceOf(StaleTokenException.class);
+                    instance.ship(1);
+                }))
+                .isInstanceOf(StaleTokenException.class);
+        assertThat(shipped(outside)).isEmpty();
+    }
+
+    @Test
+    void lazyFenceIsCreatedInsideTheOnlyConnectionOfThePool() {
+        Instance instance = new Instance(Manager.JDBC, LONG, 1, UsesLazyFence.class);
+        instance.fenced(2, () -> instance.ship(2));
+        assertThatThrownBy(() -> instance.fenced(1, () -> instance.ship(1))).isInstanceOf(StaleTokenException.class);
+        assertThat(shipped(outside)).containsExactly(2L);
+    }
+
+    @Test
+    void transactionsOfOneLeaderThatOverlapAllCommit() {
+        Instance instance = new Instance(Manager.JDBC, LONG, 2, UsesFence.class);
+        instance.fenced(1, () -> {
+            shipped(instance.jdbc);
+            CompletableFuture.runAsync(() -> instance.fenced(1, () -> instance.ship(2)))
+                    .join();
+            instance.ship(1);
+        });
+        assertThat(shipped(outside)).containsExactly(1L, 2L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void readOnlyTransactionSeals(boolean isEnforced) {
         Instance instance = new Instance(Manager.JDBC, LONG);
         instance.transactions.setReadOnly(true);
+        ((DataSourceTransactionManager) instance.transactions.getTransactionManager()).setEnforceReadOnly(isEnforced);
         instance.fenced(3, () -> shipped(instance.jdbc));
         assertThatThrownBy(() -> JdbcGuard.of("orders").seal(outside.getDataSource(), 2))
                 .hasMessageContaining("has seen 3");

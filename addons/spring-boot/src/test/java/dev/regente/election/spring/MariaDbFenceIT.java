@@ -11,7 +11,13 @@ class MariaDbFenceIT extends FenceContract {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        server = MariaDb.start(directory, "--innodb-flush-log-at-trx-commit=0", "--innodb-lock-wait-timeout=300");
+        server = MariaDb.start(
+                directory,
+                "--innodb-flush-log-at-trx-commit=0",
+                "--innodb-lock-wait-timeout=300",
+                // the default since MariaDB 11.6, and a limit that takes the place of wait_timeout
+                "--loose-innodb-snapshot-isolation=ON",
+                "--idle-transaction-timeout=600");
     }
 
     @AfterAll
@@ -28,6 +34,6 @@ class MariaDbFenceIT extends FenceContract {
 
     @Override
     String idleLimitQuery() {
-        return "SELECT @@SESSION.wait_timeout";
+        return "SELECT GREATEST(@@SESSION.wait_timeout, @@SESSION.idle_transaction_timeout)";
     }
 }

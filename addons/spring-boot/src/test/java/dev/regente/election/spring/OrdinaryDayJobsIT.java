@@ -106,7 +106,7 @@ class OrdinaryDayJobsIT {
     @Test
     void callDuringALateRunIsNotMadeAgain() throws Exception {
         SlotStore store = SlotStore.inDatabase(database);
-        ExclusiveCalls calls = new ExclusiveCalls("outbox", JobLock.of("outbox", store));
+        ExclusiveCalls calls = new ExclusiveCalls("outbox", JobLock.of("outbox", store), store);
         Runnable call = () -> calls.run(() -> true, () -> RUNS.add("second"));
         JobLock.of("outbox", store).run(() -> true, call);
         assertThat(calls.isWaiting()).isTrue();

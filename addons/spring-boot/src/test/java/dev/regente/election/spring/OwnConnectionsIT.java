@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +125,7 @@ class OwnConnectionsIT {
         final CountDownLatch runs = new CountDownLatch(3);
 
         @Scheduled(fixedRate = 100)
-        @LeaderOnly
+        @LeaderOnly(catchUp = 10_000) // a dropped run would be a warning
         public void run() {
             runs.countDown();
         }
@@ -187,6 +188,42 @@ class OwnConnectionsIT {
         pool.setPassword("first");
         pool.setMaximumPoolSize(1);
         return pool;
+    }
+
+    @Test
+    void openConnectionsOfAFormerUserAreReplacedAtOnce() throws Exception {
+        try (HikariDataSource pool = poolOf("alice");
+                HikariCopy copy = HikariCopy.of(pool, "jobs", 1)) {
+            pool.getConnection().close();
+            copy.borrow().close();
+            jdbc(url).execute("CREATE USER bob PASSWORD 'first' ADMIN");
+            pool.getHikariConfigMXBean().setUsername("bob");
+            assertThat(userOf(copy)).isEqualTo("BOB");
+        }
+    }
+
+    /** A new connection may take longer than one attempt waits for it. */
+    private static String userOf(HikariCopy copy) {
+        List<String> users = new ArrayList<>();
+        await(() -> {
+            try (Connection connection = copy.borrow()) {
+                return users.add(connection.getMetaData().getUserName());
+            } catch (SQLTransientConnectionException e) {
+                return false;
+            }
+        });
+        return users.get(0);
+    }
+
+    @Test
+    void theyDoNotInheritSerializable() throws Exception {
+        try (HikariDataSource pool = poolOf("alice")) {
+            pool.setTransactionIsolation("TRANSACTION_SERIALIZABLE");
+            try (HikariCopy copy = HikariCopy.of(pool, "jobs", 1);
+                    Connection connection = copy.borrow()) {
+                assertThat(connection.getTransactionIsolation()).isEqualTo(Connection.TRANSACTION_READ_COMMITTED);
+            }
+        }
     }
 
     @Test

@@ -4,6 +4,7 @@ import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.NotLeaderException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -126,6 +127,46 @@ class RollingListenerIT {
         assertThat(turns.stream().distinct()).hasSizeGreaterThan(DEPLOYMENTS);
         assertThat(WITHOUT_LEADERSHIP).isEmpty();
         assertThat(HANDLED).isSorted().doesNotHaveDuplicates().hasSize(SENT.get() - 1);
+    }
+
+    static class RefusedOrders {
+        final List<String> deliveries = new CopyOnWriteArrayList<>();
+
+        @JmsListener(id = "orders", destination = "orders")
+        void handle(String order) {
+            deliveries.add(order);
+            throw new NotLeaderException("this instance does not lead");
+        }
+    }
+
+    /** The broker would make a dead letter of the message after its second delivery. */
+    @Test
+    void messageThatAFenceRefusesWaitsForTheNextLeader() throws Exception {
+        BrokerService broker = new BrokerService();
+        broker.setPersistent(false);
+        broker.setUseJmx(false);
+        broker.setUseShutdownHook(false);
+        broker.start();
+        String address =
+                "vm://localhost?create=false&jms.redeliveryPolicy.maximumRedeliveries=1&jms.redeliveryPolicy.initialRedeliveryDelay=0";
+        try (Instances instances = new Instances()) {
+            JmsTemplate queue = new JmsTemplate(new ActiveMQConnectionFactory(address));
+            var leader = instances.start(
+                    "a",
+                    List.of(Instances.Database.class, Jms.class, RefusedOrders.class),
+                    "regente.listeners=orders",
+                    "regente.lease=2m",
+                    "broker=" + address);
+            List<String> deliveries = leader.getBean(RefusedOrders.class).deliveries;
+            queue.convertAndSend("orders", "1");
+            await(() -> !deliveries.isEmpty());
+            Thread.sleep(300);
+            leader.close();
+            assertThat(deliveries).containsExactly("1");
+            assertThat(queue.receiveAndConvert("orders")).isEqualTo("1");
+        } finally {
+            broker.stop();
+        }
     }
 
     private static void awaitMessage() throws Exception {

@@ -10,7 +10,6 @@ import dev.regente.election.lease.LeaseRecord;
 import dev.regente.election.lease.LeaseStore;
 import dev.regente.election.lease.LeaseStore.RefusedException;
 import java.io.IOException;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -39,10 +38,16 @@ public final class LeaseTables implements LeaseStore.Session {
      */
     private final Map<String, LeaseRecord> inDoubt = new HashMap<>();
 
-    /** The connection of the batch that runs, or null. */
-    private @Nullable Connection shared;
+    /** The connection of the batch that runs on this thread. */
+    @SuppressWarnings("ThreadLocalUsage") // removed after each batch
+    private final ThreadLocal<HedgedCalls> batch = new ThreadLocal<>();
 
     private record NamedRow(String election, LeaseRecord row) {}
+
+    @FunctionalInterface
+    private interface Statements<T extends @Nullable Object> {
+        T run(HedgedCalls calls) throws SQLException;
+    }
 
     /** Finds the tables, and creates them at the first use of the database. Refuses a connection in a transaction of the caller. */
     public LeaseTables(DataSource database, TablePlace place, String cluster) throws IOException {
@@ -81,28 +86,24 @@ public final class LeaseTables implements LeaseStore.Session {
 
     @Override
     public void batch(LeaseStore.Operations operations) throws IOException {
-        IOException failure = call(connection -> {
-            shared = connection;
-            try {
-                operations.run();
-                return null;
-            } catch (IOException e) {
-                if (e.getCause() instanceof SQLException cause) {
-                    throw cause; // it may show that the connection must be discarded
-                }
-                return e;
-            } finally {
-                shared = null;
-            }
-        });
-        if (failure != null) {
-            throw failure;
+        try (HedgedCalls calls = new HedgedCalls(database)) {
+            batch.set(calls);
+            // requests that are queued while the pool has no connection join this batch
+            call(connection -> null);
+            operations.run();
+        } finally {
+            batch.remove();
         }
     }
 
     private <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws IOException {
-        try {
-            return shared == null ? BorrowedConnection.callOnOwnThread(database, work) : work.run(shared);
+        return withCalls(calls -> calls.call(work));
+    }
+
+    private <T extends @Nullable Object> T withCalls(Statements<T> statements) throws IOException {
+        HedgedCalls shared = batch.get();
+        try (HedgedCalls own = shared == null ? new HedgedCalls(database) : null) {
+            return statements.run(shared == null ? own : shared);
         } catch (SQLException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -112,9 +113,9 @@ public final class LeaseTables implements LeaseStore.Session {
 
     @Override
     public LeaseRecord read(String election) throws IOException {
-        NamedRow found = call(connection -> {
-            NamedRow row = read(connection, election);
-            return row == null ? insert(connection, election) : row;
+        NamedRow found = withCalls(calls -> {
+            NamedRow row = read(calls, election);
+            return row == null ? insert(calls, election) : row;
         });
         checkName("election", election, found.election());
         return found.row();
@@ -128,13 +129,13 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     private LeaseRecord replaceOrRead(String election, LeaseRecord expected, LeaseRecord next) throws IOException {
-        return call(connection -> replace(connection, election, expected, next)) ? next : read(election);
+        return withCalls(calls -> replace(calls, election, expected, next)) ? next : read(election);
     }
 
-    private boolean replace(Connection connection, String election, LeaseRecord expected, LeaseRecord next)
+    private boolean replace(HedgedCalls calls, String election, LeaseRecord expected, LeaseRecord next)
             throws SQLException {
         LeaseRecord earlier = inDoubt.put(election, expected);
-        int changed = elections.update(
+        int changed = calls.call(connection -> elections.update(
                 connection,
                 "UPDATE %s SET term = ?, holder = ?, holder_identity = ?, row_version = ?" + IS_ELECTION
                         + " AND term = ? AND holder_identity = ? AND row_version = ?",
@@ -146,20 +147,21 @@ public final class LeaseTables implements LeaseStore.Session {
                 election,
                 expected.token(),
                 expected.identity(),
-                expected.version());
-        if (earlier == null || changed == 1) {
+                expected.version()));
+        if (changed == 1 || (earlier == null && !calls.wasHedged())) {
             inDoubt.remove(election);
         }
         return changed == 1;
     }
 
-    private @Nullable NamedRow read(Connection connection, String election) throws SQLException {
+    private @Nullable NamedRow read(HedgedCalls calls, String election) throws SQLException {
         String select = "SELECT term, holder, holder_identity, row_version, election_name FROM %s" + IS_ELECTION;
         Sql.Row<NamedRow> reader = row -> new NamedRow(
                 row.getString(5), new LeaseRecord(row.getLong(1), row.getInt(2), row.getLong(3), row.getLong(4)));
-        List<NamedRow> rows = inDoubt.containsKey(election)
+        boolean isInDoubt = inDoubt.containsKey(election);
+        List<NamedRow> rows = calls.call(connection -> isInDoubt
                 ? elections.queryReplicated(connection, select, reader, cluster, election)
-                : elections.query(connection, select, reader, cluster, election);
+                : elections.query(connection, select, reader, cluster, election));
         if (rows.isEmpty()) {
             return null;
         }
@@ -180,20 +182,20 @@ public final class LeaseTables implements LeaseStore.Session {
     }
 
     /** Adds the first row of an election, unless another node does so at this moment. */
-    private NamedRow insert(Connection connection, String election) throws SQLException {
+    private NamedRow insert(HedgedCalls calls, String election) throws SQLException {
         try {
-            elections.update(
+            calls.call(connection -> elections.update(
                     connection,
                     "INSERT INTO %s (cluster_name, election_name, term, holder, holder_identity, row_version)"
                             + " VALUES (?, ?, 0, 0, 0, 0)",
                     cluster,
-                    election);
+                    election));
         } catch (SQLException e) {
-            if (read(connection, election) == null) {
+            if (read(calls, election) == null) {
                 throw e;
             }
         }
-        NamedRow row = read(connection, election);
+        NamedRow row = read(calls, election);
         return row == null ? new NamedRow(election, LeaseRecord.FIRST) : row;
     }
 

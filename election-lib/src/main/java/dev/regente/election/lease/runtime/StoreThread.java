@@ -47,6 +47,10 @@ public final class StoreThread implements StoreLink {
     /** How long a kernel may need to send the renewal that is due as soon as it gets an answer. */
     private static final long NEXT_REQUEST_MILLIS = 50;
 
+    private static final String POOL_ADVICE =
+            ". If the application's requests have used up a pool, give the election one of its own;"
+                    + " behind a pooler such as PgBouncer, also a database entry or user of its own there";
+
     private static final ElectionCodec CODEC = new ElectionCodec();
     private static final Request END = new Request("", null, answer -> {});
 
@@ -161,8 +165,9 @@ public final class StoreThread implements StoreLink {
     @Override
     public String whyNotRenewed() {
         String problem = problem();
+        boolean mayWaitForPool = failure == null && registration.settings.name().equals("database");
         return problem != null
-                ? problem
+                ? problem + (mayWaitForPool ? POOL_ADVICE : "")
                 : "its lease ended before the " + registration.settings.name()
                         + " had renewed it (the last request took " + answerNanos / 1_000_000
                         + " ms; was this process paused?)";

@@ -20,6 +20,11 @@ public interface JobNotices {
     /** Slots will not run. */
     default void missed(int count) {}
 
+    /** The slots from the first one up to, but without, the next one are too old to catch up. */
+    default void dropped(Instant first, Instant next, int count) {
+        missed(count);
+    }
+
     /** The last leader had another schedule, which has this fingerprint. */
     default void scheduleDiffers(long fingerprint) {}
 

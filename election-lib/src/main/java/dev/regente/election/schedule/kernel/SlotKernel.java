@@ -272,10 +272,11 @@ public final class SlotKernel {
     /** Tells of each slot once, although the attempt to take the next one may fail and be repeated. */
     private void tellOfMissed(Instant from, Instant next) {
         boolean isRepeated = missedBefore.isAfter(from) && !missedBefore.isAfter(next);
-        int missed = slots.countBetween(isRepeated ? missedBefore.minusMillis(1) : from, next);
+        Instant after = isRepeated ? missedBefore.minusMillis(1) : from;
+        int missed = slots.countBetween(after, next);
         if (missed > 0) {
             missedBefore = next;
-            notices.missed(missed);
+            notices.dropped(slots.next(after), next, missed);
         }
     }
 

@@ -1,0 +1,161 @@
+package dev.regente.election.spring;
+
+import static dev.regente.election.spring.ListenerContainer.call;
+
+import dev.regente.election.NotLeaderException;
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.observe.QueuedLog;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeanUtils;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ErrorHandler;
+import org.springframework.util.backoff.BackOff;
+import org.springframework.util.backoff.FixedBackOff;
+
+/**
+ * Returns a message to its broker if a fence has refused its handler. Nothing is wrong with such a message, so it must not use up the
+ * application's retries, after which it would be dropped or become a dead letter.
+ */
+final class RefusedMessages {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    private static final int MOST_CAUSES = 20;
+    private static final long POLL_MILLIS = 100;
+    /** A container stops well within this time after its instance has lost the leadership. */
+    private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
+
+    private static final String KAFKA = "org.springframework.kafka.listener.";
+    private static final int JMS_CLIENT_ACKNOWLEDGE = 2;
+
+    private RefusedMessages() {}
+
+    /** Prepares a container of RabbitMQ, Kafka or JMS that does not run. */
+    static void keepIn(String id, SmartLifecycle container) {
+        if (call(container, "getAdviceChain") != null) {
+            keepInRabbit(container);
+        } else if (call(container, "getContainerProperties") != null) {
+            keepInKafka(container);
+        } else if (call(container, "getSessionAcknowledgeMode") != null) {
+            keepInJms(id, container);
+        }
+    }
+
+    private static boolean isRefusal(@Nullable Object failure) {
+        return failure instanceof Throwable thrown
+                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .limit(MOST_CAUSES)
+                        .anyMatch(cause -> cause instanceof NotLeaderException || cause instanceof StaleTokenException);
+    }
+
+    /** Carries a refusal past the application's advice, which would retry and then reject or republish the message. */
+    private static void keepInRabbit(SmartLifecycle container) {
+        @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
+        ThreadLocal<Throwable> refusal = new ThreadLocal<>();
+        MethodInterceptor innermost = delivery -> {
+            try {
+                return delivery.proceed();
+            } catch (RuntimeException e) {
+                if (!isRefusal(e)) {
+                    throw e;
+                }
+                refusal.set(e);
+                return null;
+            }
+        };
+        MethodInterceptor outermost = delivery -> {
+            try {
+                Object result = delivery.proceed();
+                if (refusal.get() != null) {
+                    throw (Throwable) create(
+                            container,
+                            "org.springframework.amqp.ImmediateRequeueAmqpException",
+                            Throwable.class,
+                            refusal.get());
+                }
+                return result;
+            } finally {
+                refusal.remove();
+            }
+        };
+        List<Advice> chain = new ArrayList<>(List.of(outermost));
+        chain.addAll(List.of((Advice[]) call(container, "getAdviceChain")));
+        chain.add(innermost);
+        call(container, "setAdviceChain", (Object) chain.toArray(Advice[]::new));
+        // builds the proxy from the chain again
+        call(container, "initialize");
+    }
+
+    /** Gives refusals to an error handler that never gives up; the container then stops without committing the offset. */
+    private static void keepInKafka(SmartLifecycle container) {
+        Object own = call(container, "getCommonErrorHandler");
+        Object properties = call(container, "getContainerProperties");
+        boolean isTransactional = call(properties, "getTransactionManager") != null
+                || call(properties, "getKafkaAwareTransactionManager") != null;
+        if (own == null && isTransactional) {
+            return; // an error handler would prevent the rollback of Kafka's transaction
+        }
+        Object usual = own != null ? own : BeanUtils.instantiateClass(load(container, KAFKA + "DefaultErrorHandler"));
+        Object patient = create(
+                container,
+                KAFKA + "DefaultErrorHandler",
+                BackOff.class,
+                new FixedBackOff(POLL_MILLIS, FixedBackOff.UNLIMITED_ATTEMPTS));
+        ProxyFactory handler =
+                new ProxyFactory(load(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
+                    Object[] arguments = handling.getArguments();
+                    Method method = handling.getMethod();
+                    Object target = arguments.length > 0 && isRefusal(arguments[0]) ? patient : usual;
+                    return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
+                });
+        call(
+                container,
+                "setCommonErrorHandler",
+                handler.getProxy(container.getClass().getClassLoader()));
+    }
+
+    /** The broker counts each redelivery, so the consumer takes no further message until its container has stopped. */
+    private static void keepInJms(String id, SmartLifecycle container) {
+        ErrorHandler own = (ErrorHandler) call(container, "getErrorHandler");
+        boolean redelivers = Boolean.TRUE.equals(call(container, "isSessionTransacted"))
+                || call(container, "getTransactionManager") != null
+                || Objects.equals(call(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
+        call(container, "setErrorHandler", (ErrorHandler) failure -> {
+            if (isRefusal(failure) && redelivers) {
+                long began = System.nanoTime();
+                while (container.isRunning() && !LeaderOnlyComponent.isOver(JMS_PAUSE, began)) {
+                    LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
+                }
+            } else if (isRefusal(failure)) {
+                LOG.error(
+                        "a fence has refused a message of the listener '{}', and the message is lost: it was acknowledged before it was"
+                                + " handled. Use a transacted session (spring.jms.listener.session.transacted=true)",
+                        id);
+            }
+            if (own != null) {
+                own.handleError(failure);
+            } else {
+                LOG.warn("the listener '{}' has failed, and has no ErrorHandler", id, failure);
+            }
+        });
+    }
+
+    private static Object create(Object container, String type, Class<?> parameter, Object argument) {
+        return BeanUtils.instantiateClass(
+                ClassUtils.getConstructorIfAvailable(load(container, type), parameter), argument);
+    }
+
+    private static Class<?> load(Object container, String type) {
+        return ClassUtils.resolveClassName(type, container.getClass().getClassLoader());
+    }
+}

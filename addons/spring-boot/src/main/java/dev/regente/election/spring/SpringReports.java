@@ -1,0 +1,80 @@
+package dev.regente.election.spring;
+
+import java.time.Instant;
+import java.util.concurrent.Callable;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the scheduler's {@code
+ * ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one of its calls may run no slot or
+ * several, and a slot that is caught up runs without such a call. Thread-safe.
+ */
+final class SpringReports {
+    /** Spring 6.1 added observations of scheduled methods. */
+    static final boolean HAS_OBSERVATIONS =
+            isPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
+    /** Spring 6.2 added the outcome of a task's last run. */
+    private static final boolean HAS_OUTCOMES = isPresent("org.springframework.scheduling.config.TaskExecutionOutcome");
+
+    private final LeaderOnlyMethod method;
+    private final ScheduledTaskRegistrar registrar;
+    private final @Nullable TaskOutcome outcome;
+
+    /** @param tasks returns all scheduled tasks of the application */
+    SpringReports(LeaderOnlyMethod method, ScheduledTaskRegistrar registrar, Supplier<Iterable<ScheduledTask>> tasks) {
+        this.method = method;
+        this.registrar = registrar;
+        this.outcome = HAS_OUTCOMES ? new TaskOutcome(method, tasks) : null;
+    }
+
+    private static boolean isPresent(String type) {
+        return ClassUtils.isPresent(type, SpringReports.class.getClassLoader());
+    }
+
+    /** Does one run, and throws what that throws. */
+    void run(Callable<?> work) throws Exception {
+        Callable<?> observed = HAS_OBSERVATIONS ? () -> RunObservations.observe(registrar, method, work) : work;
+        if (outcome == null) {
+            observed.call();
+        } else {
+            outcome.record(observed);
+        }
+    }
+
+    /** Shows the last run in {@code /actuator/scheduledtasks} again, after a call of Spring's that has recorded its own outcome. */
+    void showLastRun() {
+        if (outcome != null) {
+            outcome.show();
+        }
+    }
+
+    /** Does the same as {@link #showLastRun} when the scheduler's present call, which has not thrown, has ended. */
+    void showFailureAfterThisCall() {
+        if (outcome != null && outcome.hasFailed()) {
+            submit(outcome::show);
+        }
+    }
+
+    /** Passes a failure to the {@code ErrorHandler}, in a task of its own: a handler that throws ends the periodic task that failed. */
+    void handle(Throwable failure) {
+        submit(() -> ReflectionUtils.rethrowRuntimeException(failure));
+    }
+
+    private void submit(Runnable task) {
+        TaskScheduler scheduler = registrar.getScheduler();
+        try {
+            if (scheduler != null) {
+                var unused = scheduler.schedule(new MissedSlots(method, task), Instant.now());
+            }
+        } catch (RejectedExecutionException e) {
+            // the application is stopping, and the job has logged its failure
+        }
+    }
+}

@@ -1,0 +1,157 @@
+package dev.regente.election.lease.jdbc;
+
+import dev.regente.election.jdbc.BorrowedConnection;
+import java.sql.SQLException;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a series of statements on one connection, and sends a statement again on a second connection if it has no answer after half a
+ * second. The first answer counts, and the series continues on its connection. So one connection that has gone silent costs no lease.
+ * The first attempt is not cancelled, because a database that is only slow answers it first.
+ *
+ * <p>Each statement must therefore be safe to run twice. Used by one thread.
+ */
+final class HedgedCalls implements AutoCloseable {
+    private static final long HEDGE_MILLIS = 500;
+    /** A second attempt that has waited for the lock of the first one ends at almost the same time, and has the less useful answer. */
+    private static final long PREFER_FIRST_MILLIS = 50;
+
+    private final DataSource database;
+    private Worker worker;
+    private boolean wasHedged;
+
+    HedgedCalls(DataSource database) {
+        this.database = database;
+        worker = new Worker();
+    }
+
+    /** Returns the first result; if all attempts fail, throws the failure of the first one. */
+    <T extends @Nullable Object> T call(BorrowedConnection.Work<T> work) throws SQLException {
+        try {
+            CompletableFuture<T> first = worker.submit(work);
+            wasHedged = !endsWithin(first, HEDGE_MILLIS);
+            return (wasHedged ? hedge(first, work) : first).get();
+        } catch (InterruptedException e) {
+            worker.abandon();
+            worker = new Worker();
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted while waiting for the database", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof SQLException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw (RuntimeException) e.getCause();
+        }
+    }
+
+    /** Whether the last call was sent twice. The attempt whose answer did not count may have changed a row, or may still do so. */
+    boolean wasHedged() {
+        return wasHedged;
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> hedge(
+            CompletableFuture<T> first, BorrowedConnection.Work<T> work) throws InterruptedException {
+        Worker other = new Worker();
+        try {
+            CompletableFuture<T> second = other.submit(work);
+            endsWithin(CompletableFuture.anyOf(first, second), Long.MAX_VALUE);
+            endsWithin(first, second.isCompletedExceptionally() ? Long.MAX_VALUE : PREFER_FIRST_MILLIS);
+            if (hasSucceeded(first)) {
+                return first;
+            }
+            endsWithin(second, Long.MAX_VALUE);
+            if (!hasSucceeded(second)) {
+                return first;
+            }
+            Worker silent = worker;
+            worker = other;
+            other = silent;
+            return second;
+        } finally {
+            other.abandon();
+        }
+    }
+
+    private static boolean hasSucceeded(CompletableFuture<?> attempt) {
+        return attempt.isDone() && !attempt.isCompletedExceptionally();
+    }
+
+    private static boolean endsWithin(CompletableFuture<?> attempt, long millis) throws InterruptedException {
+        try {
+            attempt.get(millis, TimeUnit.MILLISECONDS);
+            return true;
+        } catch (ExecutionException e) {
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    /** Blocks until the connection of the series is back in its pool. */
+    @Override
+    public void close() {
+        worker.abandon();
+        worker.returned.join();
+    }
+
+    /** A connection with a thread of its own, because neither a pool nor a driver that waits for a socket can be interrupted. */
+    private final class Worker {
+        private final ExecutorService thread = Executors.newSingleThreadExecutor(task -> {
+            Thread created = new Thread(task, Thread.currentThread().getName() + "-jdbc");
+            created.setDaemon(true);
+            return created;
+        });
+        private final CompletableFuture<Void> returned = new CompletableFuture<>();
+        private volatile boolean isAbandoned;
+        private @Nullable BorrowedConnection connection;
+
+        <T extends @Nullable Object> CompletableFuture<T> submit(BorrowedConnection.Work<T> work) {
+            CompletableFuture<T> result = new CompletableFuture<>();
+            thread.execute(() -> {
+                try {
+                    result.complete(run(work));
+                } catch (Throwable e) {
+                    result.completeExceptionally(e);
+                }
+            });
+            return result;
+        }
+
+        private <T extends @Nullable Object> T run(BorrowedConnection.Work<T> work) throws SQLException {
+            if (connection == null) {
+                connection = BorrowedConnection.onOwnThread(database);
+            }
+            if (isAbandoned) {
+                throw new CancellationException();
+            }
+            return connection.run(work);
+        }
+
+        /** Begins no further statement, and returns the connection when its present one has ended. Does not block. */
+        void abandon() {
+            isAbandoned = true;
+            thread.execute(this::returnConnection);
+            thread.shutdown();
+        }
+
+        private void returnConnection() {
+            try {
+                if (connection != null) {
+                    connection.close();
+                }
+            } finally {
+                returned.complete(null);
+            }
+        }
+    }
+}
