@@ -14,6 +14,8 @@ public enum Observation {
     CRASH_DURING_WRITE,
     /** A fault began while nobody led. */
     FAULT_DURING_ELECTION,
+    /** Your kernel published a notice. */
+    RESULT,
     /** The application published a notice under a second leader. */
     RESULT_AFTER_FAILOVER
 }

@@ -22,6 +22,11 @@ public final class Observations {
         return seen.contains(observation);
     }
 
+    /** Returns whether the run was observed, and this did not happen in it. */
+    boolean lacks(Observation observation) {
+        return counts && !has(observation);
+    }
+
     /**
      * Adds the run to jqwik's statistics, and makes the property fail after its last try unless at least this percentage of the tries
      * had the observation. Call it in every try of a {@code @Property}.

@@ -54,9 +54,16 @@ final class Observer implements Checker {
         if (!o.written().isEmpty()) {
             unfinishedWrites.merge(o.node(), o.written().size(), Integer::sum);
         }
+        if (isResult(o)) {
+            seen.add(Observation.RESULT);
+        }
         if (!o.notices().isEmpty() || o.kind() == Occurrence.Kind.CRASHED) {
             leaderMayHaveChanged(o);
         }
+    }
+
+    private static boolean isResult(Occurrence o) {
+        return !o.notices().isEmpty() && o.part() != null && !o.part().equals(LeaderView.PART);
     }
 
     private void leaderMayHaveChanged(Occurrence o) {
@@ -64,7 +71,7 @@ final class Observer implements Checker {
         firstLeader = firstLeader.or(() -> leader);
         if (leader.isPresent() && !leader.equals(firstLeader)) {
             seen.add(Observation.LEADER_CHANGE);
-            if (o.part() != null && !o.part().equals(LeaderView.PART)) {
+            if (isResult(o)) {
                 seen.add(Observation.RESULT_AFTER_FAILOVER);
             }
         }

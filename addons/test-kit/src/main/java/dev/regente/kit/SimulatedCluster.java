@@ -51,6 +51,7 @@ public final class SimulatedCluster {
     private Function<Notice, List<ElectionRequest>> toElection = notice -> List.of();
     private final Set<String> keptLast = new TreeSet<>();
     private final List<Supplier<? extends Checker>> checks = new ArrayList<>();
+    private final List<String> invariants = new ArrayList<>();
     private Consumer<Simulation> clients = simulation -> {};
     private FaultSchedules.Limits faults = FaultSchedules.Limits.USUAL;
 
@@ -142,6 +143,7 @@ public final class SimulatedCluster {
 
     /** Adds a condition on all notices of this type that any server has published in the run, oldest first. It is tested after each. */
     public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
+        invariants.add(name);
         return check(() -> {
             List<N> history = new ArrayList<>();
             return (occurrence, world) -> occurrence.notices().stream()
@@ -192,15 +194,22 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs the generated scenario, and returns what the run has gone through.
+     * Runs the generated scenario, and returns what the run has gone through. Warns on standard error if there is an {@link #invariant}
+     * but your kernel published no notice.
      *
      * @throws AssertionError as {@link #runs} does
      */
     public Observations run() {
-        return generated
-                .orElseThrow(() -> new IllegalStateException(
-                        "run() needs SimulatedCluster.of(scenario); use run(seed) or runs(count)"))
-                .check(this::system);
+        FaultScenario scenario = generated.orElseThrow(() ->
+                new IllegalStateException("run() needs SimulatedCluster.of(scenario); use run(seed) or runs(count)"));
+        Observations observations = scenario.check(this::system);
+        if (!invariants.isEmpty() && observations.lacks(Observation.RESULT)) {
+            System.err.println(
+                    "WARNING: seed " + scenario.seed() + " did not test " + String.join(", ", invariants)
+                            + ", because your kernel published no notice. If every try says so, check that the kernel gets"
+                            + " requests (FaultScenarios.operations) and learns that it leads (SimulatedCluster.fromElection).");
+        }
+        return observations;
     }
 
     private ServerSystem system(Operations operations) {

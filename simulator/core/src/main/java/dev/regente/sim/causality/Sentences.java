@@ -93,6 +93,9 @@ final class Sentences {
 
     private static String content(String type, Object message) {
         String text = message.toString();
+        if (message instanceof String || message instanceof Number || message instanceof Boolean) {
+            return type + "[" + text + "]";
+        }
         int open = text.indexOf('[');
         return open < 0 ? type : brief(type + text.substring(open));
     }
