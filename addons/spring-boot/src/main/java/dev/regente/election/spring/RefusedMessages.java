@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ErrorHandler;
@@ -92,8 +93,8 @@ final class RefusedMessages {
         chain.addAll(List.of((Advice[]) call(container, "getAdviceChain")));
         chain.add(innermost);
         call(container, "setAdviceChain", (Object) chain.toArray(Advice[]::new));
-        // builds the proxy from the chain again
-        call(container, "initialize");
+        // the registry has initialised the container, which has built its proxy from the former chain
+        call(container, "initializeProxy", new DirectFieldAccessor(container).getPropertyValue("delegate"));
     }
 
     /** Gives refusals to an error handler that never gives up; the container then stops without committing the offset. */
