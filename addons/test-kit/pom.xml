@@ -14,6 +14,11 @@
   <name>Regente test kit</name>
   <description>For the tests of teams that embed the election library</description>
 
+  <properties>
+    <!-- The JUnit that jqwik is built on. Maven takes the JUnit Platform from whichever of the two a user declares first. -->
+    <junit.version>5.13.1</junit.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.regente</groupId>
@@ -40,9 +45,14 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
-      <!-- Brings the JUnit Platform that fits the API above; otherwise Maven mixes it with the older one of jqwik. -->
+      <!-- With this and the next, a junit-jupiter that the user declares after the kit cannot mix two releases. -->
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-engine</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-params</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -98,6 +108,13 @@
           <groupId>dev.regente</groupId>
           <artifactId>test-support</artifactId>
           <scope>test</scope>
+          <exclusions>
+            <!-- newer than the kit's -->
+            <exclusion>
+              <groupId>org.junit.jupiter</groupId>
+              <artifactId>junit-jupiter-api</artifactId>
+            </exclusion>
+          </exclusions>
         </dependency>
       </dependencies>
     </profile>
