@@ -42,7 +42,8 @@ class PythonLabsIT {
 
     private static String reference(String lab) throws IOException {
         return Files.readString(Path.of(System.getProperty("regente.home"))
-                .resolve("simulator/labs/src/test/resources/" + lab + "/" + lab + ".py"));
+                .resolve("simulator/labs/src/test/resources/" + lab + "/"
+                        + PythonSource.fileOf(Course.lab(lab).kernel())));
     }
 
     private static PythonKernels python(Lab lab, String source) {
@@ -75,9 +76,11 @@ class PythonLabsIT {
                 "--lang",
                 "pt");
         assertThat(Files.readString(project.resolve("README.md")))
-                .contains(name + ".py")
+                .contains(PythonSource.fileOf(Course.lab(name).kernel()))
                 .doesNotContain("host.", "setting.", "Java", "src/main");
-        assertThat(Files.readString(project.resolve(name + ".py"))).doesNotContain(" the ");
+        assertThat(Files.readString(
+                        project.resolve(PythonSource.fileOf(Course.lab(name).kernel()))))
+                .doesNotContain(" the ");
         assertThat(lab("test", project.toString(), "--test", "1", "--lang", "en"))
                 .isEqualTo(LabCommand.FAILED);
         assertThat(out.toString()).contains("seed 1").doesNotContain("the event was", "cannot load");
@@ -161,7 +164,8 @@ class PythonLabsIT {
         lab("new", Course.files(name).directory().toString(), project.toString(), "--language", "python");
         assertThat(reference(name)).contains(old);
         Files.writeString(
-                project.resolve(name + ".py"), reference(name).replace(old, replacement.replace("\\n", "\n")));
+                project.resolve(PythonSource.fileOf(Course.lab(name).kernel())),
+                reference(name).replace(old, replacement.replace("\\n", "\n")));
         return project.toString();
     }
 

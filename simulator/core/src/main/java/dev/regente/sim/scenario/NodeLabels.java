@@ -50,6 +50,11 @@ public record NodeLabels(int shift) {
         return NodeId.of(label + shift);
     }
 
+    /** Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in the place of labels. */
+    public String property(String written) {
+        return shift == 0 ? written : propositions(written, shift);
+    }
+
     // ------------------------------------------------------------------ output
 
     /** Shows the labels in a line that the simulator wrote: {@code n3}, {@code node 3}, propositions and faults. */

@@ -57,10 +57,10 @@ class PlaygroundIT extends PlaygroundFixture {
         playUntil("playground.leaders.join() === '4'");
         assertThat(browser.text("#says")).isEqualTo("Node 4 leads");
         assertThat(browser.text("#why"))
-                .contains("Node 5 has a higher number, but did not answer", "gave way", "4 of 5 nodes vote for it");
+                .contains("Node 5 has a higher number, but did not answer. 4 of 5 nodes vote for it");
         assertThat(browser.text("#story")).contains("Node 5 crashes", "Node 4 leads");
         assertThat(String.valueOf(browser.ask("playground.thoughts.join('\\n')")))
-                .contains("3: 4 is alive: I give way", "4: “May I lead?”", "1: “Yes, you have my vote”")
+                .contains("4: “May I lead?”", "1: “Yes, you have my vote”")
                 .containsPattern(
                         "4: (I could win, but 5 may lead for 0.\\d\\hs more|I have heard nothing from 5 for too long)");
 

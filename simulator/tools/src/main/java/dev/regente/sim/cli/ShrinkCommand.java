@@ -4,6 +4,7 @@ import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.replay.CausalHistory;
 import dev.regente.sim.replay.Shrinker;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.Units;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,7 +79,7 @@ final class ShrinkCommand extends SimSubcommand {
             Runtime.getRuntime().removeShutdownHook(stopped);
         }
         PrintWriter to = out();
-        to.println("broken: " + result.property());
+        to.println("broken: " + NodeLabels.of(recorded.scenario()).text(result.property()));
         to.println("before: " + result.before());
         to.println("after:  " + result.after());
         to.println(

@@ -11,6 +11,7 @@ import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.replay.Replay;
 import dev.regente.sim.replay.Shrinker;
 import dev.regente.sim.run.RunFile;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.scenario.PlainText;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
@@ -233,10 +234,16 @@ abstract class SimSubcommand implements Callable<Integer> {
     final String chooseProperty(RunFile recorded, String wanted) {
         Replay.Result replayed = Replay.of(recorded, trace -> {});
         replayed.differences().forEach(difference -> err().println("not the run recorded: " + difference));
-        String chosen = Shrinker.broken(wanted, replayed.outcome());
+        NodeLabels labels = NodeLabels.of(recorded.scenario());
         List<String> broken = Shrinker.broken(replayed.outcome());
+        String chosen;
+        try {
+            chosen = Shrinker.broken(wanted == null ? null : labels.property(wanted), replayed.outcome());
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(labels.text(e.getMessage()), e);
+        }
         if (wanted == null && broken.size() > 1) {
-            err().println("broken in this run: " + String.join(", ", broken)
+            err().println("broken in this run: " + labels.text(String.join(", ", broken))
                     + "; this is about the first, and --property names another");
         }
         return chosen;

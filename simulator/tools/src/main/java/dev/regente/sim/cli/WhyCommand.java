@@ -54,7 +54,8 @@ final class WhyCommand extends SimSubcommand {
                     .draw(broken, done -> line.show(() -> done + " points, " + done * runs + " runs"));
         }
         PrintWriter out = out();
-        out.println("share of " + runs + " runs in which " + curve.property()
+        out.println("share of " + runs + " runs in which "
+                + NodeLabels.of(recorded.scenario()).text(curve.property())
                 + " is broken when the rest is drawn anew from an event on:");
         for (FailureCurve.Point point : curve.points()) {
             Interval interval = point.failed().interval();

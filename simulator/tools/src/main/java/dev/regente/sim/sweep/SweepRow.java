@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.scenario.NodeLabels;
 import dev.regente.sim.stats.RunReport;
 import java.io.IOException;
 import java.util.Collection;
@@ -35,12 +36,14 @@ final class SweepRow {
         row.put(
                 "expectations",
                 outcome.expectations().stream().filter(each -> !each.held()).count());
-        row.put("firstViolation", first(outcome.violations()));
-        row.put("firstFinding", first(outcome.findings()));
+        row.put("firstViolation", first(outcome.violations(), outcome));
+        row.put("firstFinding", first(outcome.findings(), outcome));
         return JSON.writeValueAsString(row);
     }
 
-    private static String first(List<Violation> violations) {
-        return violations.isEmpty() ? null : violations.get(0).property();
+    private static String first(List<Violation> violations, ScenarioRun.Outcome outcome) {
+        return violations.isEmpty()
+                ? null
+                : NodeLabels.of(outcome.scenario()).text(violations.get(0).property());
     }
 }

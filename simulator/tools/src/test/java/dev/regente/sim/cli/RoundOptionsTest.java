@@ -61,6 +61,15 @@ class RoundOptionsTest extends CommandTest {
     }
 
     @Test
+    void failedRunIsExaminedWithTheIdsOfTheScenario() throws IOException {
+        assertThat(run("--set", "expect={always: [not leads(2)]}", "--record", file("a.run")))
+                .isOne();
+        assertThat(sim("shrink", file("a.run"), "--property", "not leads(2)")).isZero();
+        assertThat(sim("why", file("a.run"), "--points", "2", "--runs", "2")).isZero();
+        assertThat(out.toString() + err).contains("broken: not leads(2)").doesNotContain("leads(3)");
+    }
+
+    @Test
     void verdictSaysThatNobodyLeads() throws IOException {
         assertThat(run("--set", "starters=[]", "--set", "expect={}")).isZero();
         assertThat(out.toString()).contains("all held, but nobody leads at the end");

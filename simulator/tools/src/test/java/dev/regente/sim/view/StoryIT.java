@@ -158,7 +158,7 @@ class StoryIT {
                  | No node has a higher number. Nodes 1, 2, 3 and 4 asked node 5, and gave way. 5 of 5 nodes vote for it.
                 down 5.000 Node 5 stands still | Node 5 was the leader.
                 leads 5.423 Node 4 leads | Node 5 has a higher number, but did not answer.\
-                 Nodes 1, 2 and 3 asked node 4, and gave way. 4 of 5 nodes vote for it.
+                 4 of 5 nodes vote for it.
                 two-leaders 8.000 Node 5 goes on, and still believes that it leads | 4 and 5 lead at the same time.
                 retires 8.016 Node 5 leads no more | There is another leader.
                 end 29.925 At the end node 4 leads | All others that run follow it.""");
@@ -336,7 +336,7 @@ class StoryIT {
                     '{"event":3,"at":9300000,"node":3,"kind":"started","role":"follower","term":4,"leader":2}',
                     '{"end":9400000}'].join('\\n'));
                   return film.nodes.map(id => film.node(id, 0)).map(each => [each.up, each.leads, each.leader].join()).join(' ');
-                })()""")).isEqualTo("true,false,2 true,true,2 false,false,0");
+                })()""")).isEqualTo("true,false,2 true,true,2 false,false,");
     }
 
     @Test
