@@ -198,7 +198,12 @@ public final class ElectionHttp implements AutoCloseable {
                     .orElse(new Answer(200, TEXT, "a leader is known\n"));
         }
         String which = leaderless.get(0).isEmpty() ? "" : ": " + String.join(", ", leaderless);
-        return new Answer(503, TEXT, "no leader is known" + which + "\n");
+        String noVote = all.stream()
+                .flatMap(each -> Health.whyNoVote(each.explain()).stream())
+                .findFirst()
+                .map(why -> ", and " + why)
+                .orElse("");
+        return new Answer(503, TEXT, "no leader is known" + which + noVote + "\n");
     }
 
     private static Answer token(Election election) {

@@ -25,10 +25,14 @@ public final class Health {
         return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toString()) : Optional.empty();
     }
 
+    static Optional<String> whyNoVote(Explanation state) {
+        return state.detail(Explanation.NON_VOTING).map(why -> "this node has no vote: " + why);
+    }
+
     /** Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty if it is ready. */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();
-        Optional<String> noVote = state.detail(Explanation.NON_VOTING).map(why -> "this node has no vote: " + why);
+        Optional<String> noVote = whyNoVote(state);
         if (election.leadership().leader().isEmpty()) {
             return Optional.of(
                     "no leader is known" + noVote.map(why -> ", and " + why).orElse(""));

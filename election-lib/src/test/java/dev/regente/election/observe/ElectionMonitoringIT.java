@@ -8,8 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.SingleNode;
+import dev.regente.election.kernel.Explanation;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -106,6 +109,20 @@ class ElectionMonitoringIT {
             assertThat(get(http, "/ready").statusCode()).isEqualTo(503);
             assertThat(get(http, "/token").statusCode()).isEqualTo(503);
             assertThat(get(http, "/leader").body()).contains("\"leader\":null", "\"isLeader\":false", "\"since\":null");
+        }
+    }
+
+    @Test
+    void readinessNamesTheMissingVoteOfNodeWithoutLeader() throws Exception {
+        try (ServerSocket silentPeer = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+                Election alone = SingleNode.builder("pair")
+                        .peers("2=127.0.0.1:" + silentPeer.getLocalPort())
+                        .data(directory.resolve("alone"))
+                        .build()
+                        .start();
+                ElectionHttp http = ElectionHttp.start(alone, counters, 0)) {
+            await(() -> alone.explain().detail(Explanation.NON_VOTING).isPresent());
+            assertThat(get(http, "/ready").body()).startsWith("no leader is known, and this node has no vote: ");
         }
     }
 
