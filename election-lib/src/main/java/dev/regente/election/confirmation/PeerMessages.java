@@ -174,8 +174,12 @@ final class PeerMessages {
             voter.applyRelease(preVote.release());
             roles.handleRelease(from, preVote.release());
             roles.stagger.preVoteReceived(from, preVote);
+            if (preVote.round() >= 0) {
+                roles.nominator.preVoteReceived(from);
+            }
             roles.preVotes.answer(from, boot, preVote, roles.maySeekLeader() && admission.whyMute() == null);
         } else if (body instanceof Vote vote) {
+            roles.nominator.voteRequested(from);
             roles.handleVote(from, boot, vote);
         } else if (body instanceof VoteGranted granted) {
             roles.candidate.addGrant(from, granted.term());

@@ -13,8 +13,8 @@ import dev.regente.election.kernel.Roster;
  * @param drains whether the application wants to be asked ({@link ElectionNotice.HandOffWanted}) before the leadership is transferred
  * @param keepsNothing whether this node has no disk. Its identity is then negative, and only then: so it can replace earlier
  *     processes of its own, but never a disk
- * @param staggers whether this node leaves better ones the first try after the loss of a leader ({@link Stagger}), and leaves out
- *     needless requests. Nodes may differ in this; without it, a node sends the messages of release 0.5
+ * @param staggers whether this node leaves better ones the first try after the loss of a leader ({@link Stagger}), leaves out
+ *     needless requests, and does not await a slow lap. Nodes may differ in this; without it, a node sends the messages of release 0.5
  */
 public record ElectionSettings(
         NodeId self,

@@ -24,6 +24,12 @@ public interface Nominator {
      */
     boolean received(NodeId from, int boot, ElectionMessage.Body body);
 
+    /** Another node has sent a pre-vote, which the kernel answers. So that node wants to be a candidate. */
+    default void preVoteReceived(NodeId from) {}
+
+    /** Another node has asked for the vote of this one, which the kernel gives or refuses. */
+    default void voteRequested(NodeId from) {}
+
     /** Handles a timer; returns false if it is not the nominator's. */
     boolean timerFired(String timer);
 

@@ -26,7 +26,8 @@ import java.util.TreeSet;
  * <p>The textbooks' lap can fail in many ways. The differences, in the order of {@code docs/internals/protocol/ring.md}: hops are
  * acknowledged and dead successors skipped; a lap has a number, a hop limit and a deadline, after which its initiator starts
  * the next; a node handles each lap once; only a node with proven links to a majority is nominated; voters that the lap did not
- * reach are asked directly; and a nominee that does not become active is skipped for a while.
+ * reach are asked directly; a nominee that does not become active is skipped for a while; and a slow lap is not
+ * awaited ({@link LateLap}).
  */
 public final class RingNominator implements Nominator {
     private static final String LAP = "LAP";
@@ -47,6 +48,7 @@ public final class RingNominator implements Nominator {
     private final LocalNode node;
     private final LapForwarder forwarder;
     private final LapResult lapResult;
+    private final LateLap lateLap;
     private final FailedNominees failedNominees;
     private final SeenLaps seenLaps = new SeenLaps();
 
@@ -58,6 +60,7 @@ public final class RingNominator implements Nominator {
     /** Whether the lap of this node has returned. */
     private boolean lapReturned;
 
+    /** The node that the phase {@code WAITING} waits for; null if that is a candidate for which this node has voted. */
     private NodeId nominee;
 
     /** Creates the nominator of one node. */
@@ -67,6 +70,7 @@ public final class RingNominator implements Nominator {
         this.failedNominees = new FailedNominees(node);
         this.forwarder = new LapForwarder(node, this::handleReturnedLap);
         this.lapResult = new LapResult(node, failedNominees);
+        this.lateLap = new LateLap(confirmation);
         this.preVote = new PreVoteRound(confirmation);
     }
 
@@ -95,6 +99,7 @@ public final class RingNominator implements Nominator {
         lapResult.clear();
         answeredBy.clear();
         node.startTimer(LAP, lapNanos());
+        lateLap.lapSent();
         preVote.begin();
         forwarder.forward(new Nominate(ownLap(), 0, 2 * voters(), lapNanos(), List.of(ownEntry())));
     }
@@ -133,6 +138,10 @@ public final class RingNominator implements Nominator {
 
     /** Nominates the best node that can win, if a majority agrees (rule R9). Otherwise gives up, if this is the {@code last} attempt. */
     private void decide(boolean last) {
+        if (lateLap.hasVotedSince()) {
+            waitForCandidate();
+            return;
+        }
         lapResult.add(ownEntry());
         LapEntry best = preVote.hasMajority() ? lapResult.best() : null;
         if (best != null && !last && lapResult.hasBetterCandidate(best, preVote::hasYesFrom)) {
@@ -146,6 +155,29 @@ public final class RingNominator implements Nominator {
             enterPhase(Phase.IDLE);
             preVote.giveUp();
         }
+    }
+
+    /** Goes on with the direct answers alone, because the lap has taken another timeout. */
+    private void handleLateLap() {
+        if (lateLap.hasVotedSince()) {
+            waitForCandidate();
+        } else if (lateLap.isOwnTurn(answeredBy) && canWinByDirectAnswers()) {
+            lateLap.takeTurn();
+            nominateSelf();
+        } else if (lateLap.isLastTurn()) {
+            decide(true);
+        } else {
+            lateLap.awaitNextTurn();
+        }
+    }
+
+    private boolean canWinByDirectAnswers() {
+        return preVote.hasMajority() && lapResult.canWin(ownEntry());
+    }
+
+    private void nominateSelf() {
+        lapResult.add(ownEntry());
+        nominate(node.self());
     }
 
     private void nominate(NodeId best) {
@@ -174,6 +206,11 @@ public final class RingNominator implements Nominator {
         node.startTimer(COORDINATOR, withinNanos);
     }
 
+    /** Leaves the candidate for which this node has voted the time to win. */
+    private void waitForCandidate() {
+        waitFor(null, node.deadlines().nomineeNanos());
+    }
+
     private void restart() {
         enterPhase(Phase.IDLE);
         String why = confirmation.whyIneligible();
@@ -188,6 +225,7 @@ public final class RingNominator implements Nominator {
         phase = next;
         nominee = null;
         node.stopTimer(LAP);
+        lateLap.stop();
         node.stopTimer(COORDINATOR);
     }
 
@@ -197,6 +235,7 @@ public final class RingNominator implements Nominator {
         answeredBy.clear();
         if (!confirmation.maySeekLeader()) {
             failedNominees.clear();
+            lateLap.reset();
         }
     }
 
@@ -233,6 +272,16 @@ public final class RingNominator implements Nominator {
         return true;
     }
 
+    @Override
+    public void preVoteReceived(NodeId from) {
+        lateLap.preVoteReceived(from);
+    }
+
+    @Override
+    public void voteRequested(NodeId from) {
+        lateLap.voteRequested(from);
+    }
+
     /** Counts a direct answer, because the lap may not reach all voters. */
     private void handleDirectAnswer(NodeId voter) {
         answeredBy.add(voter);
@@ -240,11 +289,9 @@ public final class RingNominator implements Nominator {
             decide(false);
             return;
         }
-        LapEntry own = ownEntry();
-        if (preVote.hasMajority() && lapResult.canWin(own) && lapResult.isBestConnected()) {
+        if (canWinByDirectAnswers() && lapResult.isBestConnected()) {
             // the lap cannot change the result any more
-            lapResult.add(own);
-            nominate(node.self());
+            nominateSelf();
         }
     }
 
@@ -347,8 +394,11 @@ public final class RingNominator implements Nominator {
                 }
                 decide(true);
             }
+            case LateLap.TIMER -> handleLateLap();
             case COORDINATOR -> {
-                failedNominees.add(nominee);
+                if (nominee != null) {
+                    failedNominees.add(nominee);
+                }
                 restart();
             }
             default -> {
@@ -396,6 +446,7 @@ public final class RingNominator implements Nominator {
         lapReturned = state.flag("back", lapReturned);
         nominee = state.node("nominee", nominee);
         lapResult.fields(state);
+        lateLap.fields(state);
         seenLaps.fields(state);
         failedNominees.fields(state);
         state.part("hops", forwarder::fields);

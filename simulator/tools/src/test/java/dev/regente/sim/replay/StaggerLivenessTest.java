@@ -15,7 +15,10 @@ import dev.regente.sim.yaml.ScenarioYaml;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,8 +44,7 @@ class StaggerLivenessTest {
         LongStream.rangeClosed(1, SEEDS).parallel().forEach(seed -> {
             Choices.Stream draw = Choices.seeded(seed).stream("obstacle");
             Obstacle obstacle = Obstacle.values()[(int) (seed % Obstacle.values().length)];
-            // a lap takes a link's latency for each node, so Ring meets the bound only up to the advised nine voters
-            int nodes = List.of(5, 7, algorithm == Nomination.RING ? 9 : 11).get(draw.choose(3));
+            int nodes = List.of(5, 7, 11, 15).get(draw.choose(4));
             // a majority must be left, without the leader, which may be any node
             int most = obstacle == Obstacle.INELIGIBLE ? nodes - 2 : (nodes - 1) / 2 - 1;
             List<NodeId> ids = Scenario.Cluster.ids(nodes);
@@ -103,6 +105,44 @@ class StaggerLivenessTest {
                 storage: { sync: 258ms }
                 faults: [{ at: 19700ms, crash: [9, 10, 11], silent: true }]
                 """));
+    }
+
+    /** One lap takes longer than the whole bound of L1 in the larger rings, and a few attempts do in the smallest. */
+    @ParameterizedTest
+    @CsvSource({"11, 3, 200ms, 549ms", "21, 10, 499ms, 549ms", "33, 16, 499ms, 1ms"})
+    void ringElectsWithoutItsLapWhenThatIsSlow(int nodes, int dead, String latency, String sync) {
+        List<Integer> best =
+                IntStream.rangeClosed(nodes - dead + 1, nodes).boxed().toList();
+        SteadyScenarios.check(ScenarioYaml.read("slow-lap.yaml", """
+                seed: 61
+                until: 39400ms
+                cluster: { algorithm: ring, safety: tokens, nodes: %s, heartbeat: 100ms, timeout: 1100ms }
+                network: { latency: %s }
+                storage: { sync: %s }
+                faults: [{ at: 19700ms, crash: %s, silent: true }]
+                """.formatted(nodes, latency, sync, best)));
+    }
+
+    /** Only low nodes have links with a majority, and each needs the vote of the other. They must not keep campaigning together. */
+    @Test
+    void lowNodesOfRingDoNotWaitAgainForBetterOnesThatCannotWin() {
+        String links = """
+                1->4 1->5 1->7 1->8 2->3 2->5 2->6 2->8 2->9 2->11 3->1 3->2 3->10 3->11 4->3 4->5 4->7 4->11 5->10
+                5->11 6->5 6->10 7->4 7->5 7->8 7->10 8->1 8->9 9->4 9->6 9->7 9->10 10->2 10->4 10->7 10->8 11->2
+                11->4 11->5 11->9 11->10
+                """;
+        String cuts = Stream.of(links.strip().split("\\s+"))
+                .map(link -> "  - { at: 7s, cut: " + link + ", silent: true }\n")
+                .collect(Collectors.joining());
+        SteadyScenarios.check(ScenarioYaml.read("few-links.yaml", """
+                seed: 2262
+                until: 17s
+                cluster: { algorithm: ring, safety: tokens, nodes: 11, timeout: 500ms, lease: 500ms, heartbeat: 80ms }
+                network: { latency: 198ms }
+                storage: { sync: 243ms }
+                faults:
+                  - { at: 7s, crash: leader, silent: false }
+                """ + cuts));
     }
 
     @Test

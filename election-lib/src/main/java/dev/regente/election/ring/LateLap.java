@@ -1,0 +1,130 @@
+package dev.regente.election.ring;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.StateFields;
+import dev.regente.election.protocol.LocalNode;
+import dev.regente.election.protocol.Nominator.Confirmation;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Limits how long an initiator waits for its lap. A lap takes a link's latency for each node and a deadline for each silent one, but the
+ * bound of L1 does not grow with the ring. The direct answers arrive within a timeout in a ring of any size, so after each timeout the
+ * initiator checks whether it is its turn to campaign without the lap.
+ *
+ * <p>Turns are a timeout apart, which is enough for a better node's write and its request for votes.
+ */
+final class LateLap {
+    /** The timer of the next check. */
+    static final String TIMER = "LAP-LATE";
+
+    private static final String FIELD = "lateLap";
+    /** Up to this many voters, the lap's own deadline is short enough. */
+    private static final int SMALL_RING = 3;
+    /** The best two nodes have one turn each, and all others share the next. */
+    private static final int LAST_TURN = 3;
+
+    private final Confirmation confirmation;
+    private final LocalNode node;
+
+    /** Whether this node has campaigned without its lap since there was a leader. */
+    private boolean hadTurn;
+    /** The better nodes that have sent a pre-vote, which ineligible ones do not; after a turn, those that have asked for votes since. */
+    private final TreeSet<NodeId> rivals = new TreeSet<>();
+    /** The turn that the timer begins, from 1; 0 while no lap is awaited. */
+    private int turn;
+    /** The term that this node had promised when it sent its lap. */
+    private long promisedTerm;
+
+    LateLap(Confirmation confirmation) {
+        this.confirmation = confirmation;
+        this.node = confirmation.node();
+    }
+
+    private boolean applies() {
+        return node.settings().staggers() && node.roster().voters().size() > SMALL_RING;
+    }
+
+    void lapSent() {
+        if (applies()) {
+            promisedTerm = confirmation.ownPreVoteAnswer().promisedTerm();
+            awaitNextTurn();
+        }
+    }
+
+    void awaitNextTurn() {
+        turn++;
+        node.startTimer(TIMER, node.settings().timeoutNanos());
+    }
+
+    void stop() {
+        if (turn > 0) {
+            node.stopTimer(TIMER);
+        }
+        turn = 0;
+        promisedTerm = 0;
+    }
+
+    void preVoteReceived(NodeId from) {
+        if (!hadTurn) {
+            addRival(from);
+        }
+    }
+
+    void voteRequested(NodeId from) {
+        if (hadTurn) {
+            addRival(from);
+        }
+    }
+
+    /** This node campaigns. The better ones have not used their turns, so it does not wait for them again unless they campaign too. */
+    void takeTurn() {
+        hadTurn = true;
+        rivals.clear();
+    }
+
+    private void addRival(NodeId from) {
+        if (applies() && node.roster().votes(from) && node.roster().outranks(from, node.self())) {
+            rivals.add(from);
+        }
+    }
+
+    /** Forgets the rivals, because there is a leader. */
+    void reset() {
+        hadTurn = false;
+        rivals.clear();
+    }
+
+    /** Whether this node has voted for another one since it sent its lap. A campaign of its own would overtake that one. */
+    boolean hasVotedSince() {
+        return turn > 0 && confirmation.ownPreVoteAnswer().promisedTerm() > promisedTerm;
+    }
+
+    /** Whether the rivals have had their turns. One that has only sent a pre-vote, and does not answer, gets none. */
+    boolean isOwnTurn(Set<NodeId> answeredBy) {
+        long ahead = hadTurn
+                ? rivals.size()
+                : rivals.stream().filter(answeredBy::contains).count();
+        return isLastTurn() || ahead < turn;
+    }
+
+    boolean isLastTurn() {
+        return turn >= LAST_TURN;
+    }
+
+    /** Saves or restores this part of the nominator's state. Nothing is saved while unused, so recorded runs keep their fingerprints. */
+    void fields(StateFields state) {
+        if (state.optional(FIELD, turn > 0 || hadTurn || !rivals.isEmpty())) {
+            state.part(FIELD, part -> {
+                hadTurn = part.flag("hadTurn", hadTurn);
+                part.nodes("rivals", rivals);
+                turn = part.integer("turn", turn);
+                promisedTerm = part.number("promisedTerm", promisedTerm);
+            });
+        } else {
+            reset();
+            turn = 0;
+            promisedTerm = 0;
+        }
+    }
+}
