@@ -114,7 +114,7 @@ class ElectionMonitoringIT {
 
     @Test
     void readinessNamesTheMissingVoteOfNodeWithoutLeader() throws Exception {
-        try (ServerSocket silentPeer = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket silentPeer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Election alone = SingleNode.builder("pair")
                         .peers("2=127.0.0.1:" + silentPeer.getLocalPort())
                         .data(directory.resolve("alone"))
