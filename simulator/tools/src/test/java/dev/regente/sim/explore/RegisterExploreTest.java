@@ -11,6 +11,7 @@ import dev.regente.sim.explore.system.ScenarioModels;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Locale;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -39,11 +40,21 @@ class RegisterExploreTest {
         assertThat(result.distinct()).isGreaterThan(1_000);
     }
 
+    /** Random walks rarely find this schedule, so all orders are tried. */
+    @Test
+    void leaseThatCountsFromTheAnswerIsFoundAndTheCorrectKernelHolds() {
+        String bounds = "terms=2 ticks=2 tick-millis=400 timers=3";
+        assertThat(Searches.all(model(2, "leased", bounds + " without=lease-from-send"), Searches.LIMITS)
+                        .findings())
+                .isNotEmpty();
+        assertThat(Searches.all(model(2, "leased", bounds), Searches.LIMITS).findings())
+                .isEmpty();
+    }
+
     /** {@code RegisterSweepTest} shows what ABOVE_ALL_SEEN is for: the database must forget something. */
     @ParameterizedTest
     @CsvSource({
         "OWN_VERSION, SWARM, terms=2 ticks=2 timers=5",
-        "LEASE_FROM_SEND, POS, terms=2 ticks=2 tick-millis=400 timers=3",
         "DRIFT_OFF_THE_LEASE, POS, terms=2 ticks=2 drift-ppm=10000 timers=5",
         "WHOLE_WAIT, POS, terms=2 ticks=2 timers=5",
         "END_BEFORE_RELEASE, SWARM, terms=4 ticks=3 asks=2",
