@@ -27,12 +27,18 @@ import org.springframework.transaction.TransactionStatus;
 import org.springframework.transaction.annotation.TransactionManagementConfigurer;
 import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.StringUtils;
 
 /** Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's manager, which also marks the slot as done. */
 final class SlotTransaction implements ScheduledJob.CommittingWork {
+    /** The timeout of a transaction that waits for the next attempt. It is longer than any pause, and all drivers accept it. */
+    private static final int WAITING_TIMEOUT_SECONDS = 24 * 60 * 60;
+
     private final LeaderOnlyMethod method;
     private final PlatformTransactionManager manager;
     private final TransactionDefinition definition;
@@ -118,6 +124,35 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         method.runSlot(slot.time(), slot.token(), new Attempts(slot)::commit);
     }
 
+    private int timeoutSeconds() {
+        return definition.getTimeout() == TransactionDefinition.TIMEOUT_DEFAULT
+                        && manager instanceof AbstractPlatformTransactionManager withDefault
+                ? withDefault.getDefaultTimeout()
+                : definition.getTimeout();
+    }
+
+    /** The pause before an attempt must not use up its timeout, and Hibernate has a deadline of its own that cannot be moved later. */
+    private TransactionDefinition waitingDefinition() {
+        DefaultTransactionDefinition waiting = new DefaultTransactionDefinition(definition);
+        if (timeoutSeconds() != TransactionDefinition.TIMEOUT_DEFAULT) {
+            waiting.setTimeout(WAITING_TIMEOUT_SECONDS);
+        }
+        return waiting;
+    }
+
+    /** Lets the timeout of the current transaction count from now. A new transaction would lose what advice has written in this one. */
+    private void restartTimeout() {
+        if (timeoutSeconds() == TransactionDefinition.TIMEOUT_DEFAULT) {
+            return;
+        }
+        for (Object resource :
+                TransactionSynchronizationManager.getResourceMap().values()) {
+            if (resource instanceof ResourceHolderSupport holder && holder.hasTimeout()) {
+                holder.setTimeoutInSeconds(timeoutSeconds());
+            }
+        }
+    }
+
     /**
      * The transactions of one slot. Advice of the application may call the method several times, so a failed call is rolled back at once,
      * and a new transaction begins for whatever that advice does next.
@@ -137,7 +172,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         @Nullable
         Object commit() throws Exception {
             try {
-                begin();
+                begin(definition);
                 method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::attempt));
                 checkMayContinue();
                 // registered after those of the method, so that the row of the slot is locked for the shortest time
@@ -156,13 +191,14 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
 
         private @Nullable Object attempt(MethodInvocation call) throws Throwable {
             checkMayContinue();
+            restartTimeout();
             try {
                 return call.proceed();
             } catch (Throwable e) {
                 try {
                     rollBack();
                     slot.checkRolledBack();
-                    begin();
+                    begin(waitingDefinition());
                 } catch (SQLException | RuntimeException alsoFailed) {
                     obstacle = alsoFailed;
                 }
@@ -180,8 +216,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
             }
         }
 
-        private void begin() throws SQLException {
-            status = manager.getTransaction(definition);
+        private void begin(TransactionDefinition wanted) throws SQLException {
+            status = manager.getTransaction(wanted);
             if (!status.isNewTransaction() || !TransactionSynchronizationManager.hasResource(database)) {
                 throw new IllegalStateException(
                         "the transaction manager has not begun a transaction of its own with a JDBC"

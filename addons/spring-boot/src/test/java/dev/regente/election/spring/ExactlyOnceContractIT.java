@@ -58,6 +58,9 @@ import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** An exactly-once job of two instances on real databases, with both transaction managers. The test polls the job in place of a scheduler. */
 class ExactlyOnceContractIT {
@@ -343,6 +346,41 @@ class ExactlyOnceContractIT {
         assertThat(instance.job().whyNotRunning()).isEmpty();
         assertThat(jdbc.queryForList("SELECT job FROM regente_slots", String.class))
                 .noneMatch(row -> row.contains("attempt"));
+    }
+
+    /** The advice stands for a pause that outlasts the timeout, by letting the deadlines of the waiting transaction pass. */
+    @ParameterizedTest
+    @CsvSource({"JDBC", "JPA"})
+    void pauseBeforeARetryDoesNotCountTowardsItsTimeout(String manager) throws Exception {
+        int timeoutSeconds = 300;
+        useDatabase("H2");
+        Instance instance = start(manager, "1m");
+        contexts.get(0).getBean(AbstractPlatformTransactionManager.class).setDefaultTimeout(timeoutSeconds);
+        List<Integer> secondsLeft = new ArrayList<>();
+        ((Advised) contexts.get(0).getBean(Billing.class)).addAdvice(1, (MethodInterceptor) call -> {
+            if (!secondsLeft.isEmpty()) {
+                transactionResources().forEach(resource -> resource.setTimeoutInSeconds(-1));
+            }
+            return call.proceed();
+        });
+        addRetryAt(1, 2);
+        makeSlotDue();
+        afterWrite = inJob -> {
+            boolean isFirst = secondsLeft.isEmpty();
+            transactionResources().forEach(resource -> secondsLeft.add(resource.getTimeToLiveInSeconds()));
+            if (isFirst) {
+                throw new IllegalStateException("the tax service does not answer");
+            }
+        };
+        instance.poll(token++);
+        assertThat(invoices()).containsExactly(due.toEpochMilli());
+        assertThat(secondsLeft).isNotEmpty().allMatch(seconds -> seconds <= timeoutSeconds);
+    }
+
+    private static List<ResourceHolderSupport> transactionResources() {
+        return TransactionSynchronizationManager.getResourceMap().values().stream()
+                .map(ResourceHolderSupport.class::cast)
+                .toList();
     }
 
     @ParameterizedTest
