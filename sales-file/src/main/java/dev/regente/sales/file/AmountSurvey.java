@@ -81,12 +81,14 @@ final class AmountSurvey {
     private final Columns columns;
     private final Money.Decimals decimals;
     private final Sums chosen;
+    private final UnitPrices unitPrices;
     private final List<Sums> others = new ArrayList<>();
 
     AmountSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
         this.columns = columns;
         this.decimals = decimals;
         chosen = new Sums(columns.first(Field.AMOUNT));
+        unitPrices = new UnitPrices(columns, decimals);
         for (int index : unknown) {
             if (!columns.isQuantity(index)
                     && (columns.hasNetAmounts()
@@ -98,6 +100,7 @@ final class AmountSurvey {
 
     void add(Survey.Entry entry) {
         chosen.add(entry.written(), entry);
+        unitPrices.add(entry);
         for (Sums column : others) {
             String text = Columns.cell(entry.cells(), column.index);
             if (text.isEmpty() || text.equals("-") || column.texts > Math.max(MAX_TEXTS, column.lines)) {
@@ -170,7 +173,7 @@ final class AmountSurvey {
     }
 
     /** Returns all columns that may be the amount, the likely ones first if there are too many. */
-    List<Candidate> candidates() {
+    private List<Candidate> candidates() {
         return candidates(Stream.of(
                         named(),
                         rivals().stream().map(column -> column.index),
@@ -178,6 +181,15 @@ final class AmountSurvey {
                         columns.unknown().stream().filter(columns::isPrice),
                         money().stream().map(column -> column.index))
                 .flatMap(indexes -> indexes));
+    }
+
+    /** Returns these columns, and the chosen one times the quantity. */
+    List<Candidate> allCandidates() {
+        List<Candidate> all = new ArrayList<>(candidates());
+        all.addAll(
+                Math.min(1, all.size()),
+                unitPrices.answer().stream().filter(one -> !all.contains(one)).toList());
+        return all;
     }
 
     /** Whether the choice that the headings leave open does not matter: gross and net amounts are equal, or no line counts anyway. */
@@ -200,14 +212,15 @@ final class AmountSurvey {
 
     Optional<Doubt> doubt(AnswerTrials trials) throws IOException {
         boolean isNet = columns.hasNetAmounts() && money().stream().anyMatch(column -> has(FEE, column));
-        boolean isOpen = !columns.isAnswered(Field.AMOUNT) && (isNet || !rivals().isEmpty());
+        boolean isOpen = !columns.isAnswered(Field.AMOUNT) && (isNet || unitPrices.isEvident() || !rivals().isEmpty());
         return isOpen
                 ? Optional.of(question(trials)).filter(doubt -> !doubt.choices().isEmpty())
                 : Optional.empty();
     }
 
     Doubt question(AnswerTrials trials) throws IOException {
-        return new Doubt(Doubt.Kind.AMOUNT, columns.label(chosen.index), true, trials.run(candidates()));
+        List<Candidate> candidates = unitPrices.isEvident() ? allCandidates() : candidates();
+        return new Doubt(Doubt.Kind.AMOUNT, columns.label(chosen.index), true, trials.run(candidates));
     }
 
     /** Returns the columns of money that are not counted, with their sums over the lines that count. */

@@ -1,5 +1,6 @@
 package dev.regente.sales.file;
 
+import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Doubt.Choice;
 import dev.regente.sales.table.FileContent;
@@ -10,11 +11,15 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /** Finds the sum that an answer would record, by reading the file with that answer as the import would. */
 record AnswerTrials(FileContent content, SalesFile.Hints hints, Catalog catalog) {
     /** Each trial reads the whole file. */
     private static final int MAX_TRIALS = 12;
+
+    private static final Pattern CHANGING =
+            Pattern.compile("(sale|return|skip|once-per|store-name|column=(paid|voided|refunded|status|kind|side))=");
 
     /** An answer to try, and the name of its choice. */
     record Candidate(String text, String answer) {
@@ -32,6 +37,49 @@ record AnswerTrials(FileContent content, SalesFile.Hints hints, Catalog catalog)
             lines++;
             sum = sum.add(new BigDecimal(row.amount()));
         }
+    }
+
+    /** A hash of all that a reading of the file would record or refuse. */
+    private static final class Outcome implements SalesFile.Visitor<RuntimeException> {
+        private long hash;
+
+        @Override
+        public void sale(SalesFile.Row row) {
+            hash += HashedTexts.hash(row.withoutText().toString());
+        }
+
+        @Override
+        public void bad(BadLine line) {
+            hash += HashedTexts.hash(line.line() + " " + line.reason());
+        }
+    }
+
+    /** Returns those of these answers without which the file gives the same sales. Answers that only confirm a reading are not tried. */
+    List<String> withoutEffect(List<String> answers) throws IOException {
+        List<String> tried = answers.stream()
+                .filter(answer -> CHANGING.matcher(answer).lookingAt())
+                .limit(MAX_TRIALS)
+                .toList();
+        List<String> found = new ArrayList<>();
+        long withAll = tried.isEmpty() ? 0 : outcome(hints);
+        for (String answer : tried) {
+            try {
+                // these may only confirm what the lines are, so the trial is whether any line has the value
+                Answers other = answer.matches("(?s)(sale|return)=.*")
+                        ? hints.answers().and(List.of("skip" + answer.substring(answer.indexOf('='))))
+                        : hints.answers().without(answer);
+                if (outcome(hints.with(other)) == withAll) {
+                    found.add(answer);
+                }
+            } catch (UnusableFile e) {
+                content.limits().checkTime(); // for any other reason, the file needs this answer
+            }
+        }
+        return found;
+    }
+
+    private long outcome(SalesFile.Hints given) throws IOException {
+        return SalesFile.openTable(content, given, catalog).sum(Outcome::new).hash;
     }
 
     /** Returns the number and sum of the sales with each answer, except for answers that would record nothing. */

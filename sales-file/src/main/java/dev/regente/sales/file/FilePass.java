@@ -12,8 +12,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +29,12 @@ final class FilePass<E extends Exception> {
     /** A text with numbers that are not all in one, as most dates have them. */
     private static final Pattern DATE = Pattern.compile(".*\\d[-/., ].*\\d.*");
 
+    private static final Pattern DECIMAL_NUMBER = Pattern.compile("\\d+[.,]\\d+");
+
+    /** Headings of numbers that are never days. */
+    private static final Pattern MEASURE =
+            Pattern.compile("\\b(volume|litros|peso|weight|kg|km|saldo|balance|custo|cost)\\b");
+
     private final TableFile file;
     private final FileFormat format;
     private final Supplier<String> ids;
@@ -37,6 +45,9 @@ final class FilePass<E extends Exception> {
     private final Survey survey;
     private final OrderLines orders;
     private final Set<String> noted = new HashSet<>();
+    /** For unknown columns: whether all values so far are numbers that a spreadsheet uses for days. */
+    private final Map<Integer, Boolean> onlySerialDays = new TreeMap<>();
+
     private final SalesFile.Visitor<E> visitor;
     private final Columns columns;
     private final SalesFile.Hints hints;
@@ -111,6 +122,12 @@ final class FilePass<E extends Exception> {
         }
         if (saleLines > 0 && splitAmounts == saleLines) {
             throw new UnusableFile("file-commas");
+        }
+        for (Map.Entry<Integer, Boolean> column : onlySerialDays.entrySet()) {
+            if (column.getValue()
+                    && !MEASURE.matcher(columns.name(column.getKey())).find()) {
+                throw columns.unknownDate(column.getKey());
+            }
         }
         return detector.format(
                 hints.order() != null ? hints.order() : hints.answers().order().orElse(null),
@@ -255,9 +272,13 @@ final class FilePass<E extends Exception> {
         }
         for (int index : columns.has(Field.DATE) ? List.<Integer>of() : columns.unknown()) {
             String text = Columns.cell(line.cells(), index);
-            if (text.length() <= Days.MAX_LENGTH
-                    && DATE.matcher(text).matches()
-                    && parser.parseDate(text).isPresent()) {
+            if (text.length() > Days.MAX_LENGTH || !DATE.matcher(text).matches()) {
+                continue;
+            }
+            boolean isDate = parser.parseDate(text).isPresent();
+            if (DECIMAL_NUMBER.matcher(text).matches()) {
+                onlySerialDays.merge(index, isDate, Boolean::logicalAnd);
+            } else if (isDate) {
                 throw columns.unknownDate(index);
             }
         }

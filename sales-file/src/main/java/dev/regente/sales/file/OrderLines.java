@@ -72,6 +72,8 @@ final class OrderLines {
     /** If the user said that an amount counts once: for each order, twice its first line, plus one if that has a status. Else null. */
     private final HashTable firstLines;
 
+    private final LaterRefunds laterRefunds;
+    private final int paymentDateColumn;
     private final boolean joinsRepeats;
     private final boolean suspectsRepeats;
     private final Map<Integer, Order> orders = new HashMap<>();
@@ -89,6 +91,8 @@ final class OrderLines {
         this.format = format;
         this.parser = parser;
         firstLines = answers.oncePer().isPresent() ? new HashTable() : null;
+        laterRefunds = new LaterRefunds(columns, format.decimals());
+        paymentDateColumn = PaymentDates.column(columns);
         boolean isOpen = !answers.coversOrders() && columns.has(Field.ORDER);
         joinsRepeats = isOpen && columns.hasOrderTotals();
         suspectsRepeats = isOpen && !joinsRepeats && columns.mayHaveOrderTotals();
@@ -117,7 +121,7 @@ final class OrderLines {
         boolean lacksAmount = parser.text(Field.AMOUNT).isEmpty();
         Table.Line whole = hasNumberAbove ? completed(line) : line;
         parser.setLine(whole);
-        Item item = add(whole, number + '\n' + parser.place(format, dateAbove), lacksAmount);
+        Item item = add(whole, number, parser.place(format, dateAbove), lacksAmount);
         parser.setLine(line);
         return item;
     }
@@ -128,12 +132,15 @@ final class OrderLines {
         Stream.of(Field.STORE, Field.DATE, Field.AMOUNT)
                 .filter(field -> columns.text(field, cells).isEmpty() && !(field == Field.AMOUNT && hasItemAmounts))
                 .forEach(field -> shared.addAll(columns.indexes(field)));
-        shared.removeIf(index -> index >= cells.size() || !cells.get(index).isEmpty());
+        shared.add(paymentDateColumn);
+        shared.removeIf(
+                index -> index < 0 || index >= cells.size() || !cells.get(index).isEmpty());
         shared.forEach(index -> cells.set(index, Columns.cell(head.cells(), index)));
         return new Table.Line(line.number(), cells, line.text(), line.fault());
     }
 
-    private Item add(Table.Line line, String place, boolean lacksAmount) {
+    private Item add(Table.Line line, String number, String storeAndDay, boolean lacksAmount) {
+        String place = number + '\n' + storeAndDay;
         long total =
                 Survey.cents(columns.amount(line.cells(), format.decimals()).orElse(BigDecimal.ZERO));
         InvalidLine fault = null;
@@ -143,10 +150,7 @@ final class OrderLines {
         } catch (InvalidLine e) {
             fault = e;
         }
-        long refund = columns.hasNetAmounts()
-                ? 0
-                : Math.abs(Survey.cents(Money.parse(parser.text(Field.REFUNDED), format.decimals())
-                        .orElse(BigDecimal.ZERO)));
+        long refund = laterRefunds.refund(line.cells());
         boolean isReturn = total < 0 || (left < 0 && refund == 0);
         String key = place + '\n' + total + (isReturn ? "-" : "");
         boolean followsHead = head != null && key.equals(headKey);
@@ -157,6 +161,9 @@ final class OrderLines {
         if (firstLines != null) {
             long earlier = firstLines.putIfAbsent(key, first);
             first = earlier == 0 ? first : earlier;
+            if (!isReturn) {
+                laterRefunds.add(number, storeAndDay, total, line.cells(), (int) (first / 2));
+            }
         } else if (followsHead && (joinsRepeats || lacksAmount)) {
             first = mark(head);
         } else if (followsHead && suspectsRepeats) {
@@ -220,10 +227,12 @@ final class OrderLines {
 
     /** Returns what is left of each order whose first line does not tell, by the number of that line. */
     Map<Integer, Long> left() {
-        orders.values().removeIf(order -> !order.hasSeveral);
-        boolean perLine = orders.values().stream().anyMatch(order -> order.isPerItem);
+        boolean perLine = orders.values().stream().anyMatch(order -> order.hasSeveral && order.isPerItem);
         Map<Integer, Long> left = new HashMap<>();
         orders.forEach((first, order) -> left.put(first, order.left(perLine)));
+        Map<Integer, Long> joined = laterRefunds.join(left);
+        left.keySet().removeIf(first -> !orders.get(first).hasSeveral);
+        left.putAll(joined);
         return left;
     }
 }

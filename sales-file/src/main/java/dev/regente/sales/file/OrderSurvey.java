@@ -39,6 +39,9 @@ final class OrderSurvey {
         /** The amount of each order if the heading names orders. Else null: only neighbouring lines are compared. */
         private final HashTable amounts;
 
+        /** Null unless the heading names orders. */
+        private final LaterRefunds refunds;
+
         private boolean isRuledOut;
         private int orders;
         private int differences;
@@ -46,9 +49,10 @@ final class OrderSurvey {
         private int refused;
         private boolean hasEqualQuantities;
 
-        Numbers(int index, boolean isNamed) {
+        Numbers(int index, LaterRefunds refunds) {
             this.index = index;
-            amounts = isNamed ? new HashTable() : null;
+            this.refunds = refunds;
+            amounts = refunds != null ? new HashTable() : null;
         }
     }
 
@@ -63,6 +67,7 @@ final class OrderSurvey {
     private final int amountColumn;
     private final int quantityColumn;
     private Survey.Entry last;
+    private int entries;
 
     OrderSurvey(Columns columns, List<Integer> unknown, Money.Decimals decimals) {
         this.columns = columns;
@@ -76,11 +81,13 @@ final class OrderSurvey {
                 ? List.of()
                 : unknown.stream().filter(this::isAboutInstalment).toList();
         List<Integer> named = named(columns);
-        named.stream().limit(MAX_NAMED_COLUMNS).forEach(index -> candidates.add(new Numbers(index, true)));
+        named.stream()
+                .limit(MAX_NAMED_COLUMNS)
+                .forEach(index -> candidates.add(new Numbers(index, new LaterRefunds(columns, decimals))));
         unknown.stream()
                 .filter(index -> !named.contains(index)
                         && !NO_ORDER.matcher(columns.name(index)).find())
-                .forEach(index -> candidates.add(new Numbers(index, false)));
+                .forEach(index -> candidates.add(new Numbers(index, null)));
     }
 
     private boolean isAboutInstalment(int index) {
@@ -116,10 +123,14 @@ final class OrderSurvey {
         if (entry.counted() < 0 || entry.written() < 0) {
             return;
         }
+        entries++;
         for (Numbers column : candidates) {
             String number = Columns.cell(entry.cells(), column.index);
             if (column.isRuledOut || !TextNormalizer.hasDigit(number, '1')) {
                 continue;
+            }
+            if (column.refunds != null) {
+                column.refunds.add(number, entry.place(), entry.written(), entry.cells(), entries);
             }
             long earlier = column.amounts != null
                     ? column.amounts.putIfAbsent(number + '\n' + entry.place(), entry.written())
@@ -184,12 +195,13 @@ final class OrderSurvey {
                     && !column.isRuledOut
                     && (column.amounts != null || column.orders > 1)
                     && (hasOtherMoney || !isChance(column));
-            if (isEvident || column.refused > 0) {
+            boolean hasLaterRefunds = column.refunds != null && column.refunds.isEvident();
+            if (isEvident || hasLaterRefunds || column.refused > 0) {
                 String label = columns.label(column.index);
                 List<Doubt.Choice> choices = trials.runAll(List.of(
                         new AnswerTrials.Candidate("once", "once-per=" + label),
                         new AnswerTrials.Candidate("each", Answers.EACH_LINE)));
-                boolean stops = isEvident && column.repeats > column.refused;
+                boolean stops = hasLaterRefunds || (isEvident && column.repeats > column.refused);
                 boolean isOpen = !AnswerTrials.agree(choices);
                 return isOpen ? Optional.of(new Doubt(Doubt.Kind.ORDER, label, stops, choices)) : Optional.empty();
             }

@@ -312,6 +312,11 @@ public final class SalesFile {
         return breakdowns;
     }
 
+    /** Returns those of these answers that change no sale of this file. Reads the file once more for each. */
+    public List<String> answersWithoutEffect(Answers given) throws IOException {
+        return trials.withoutEffect(given.texts());
+    }
+
     /** Throws if a doubt stops the import. */
     public void requireCertain() throws UnusableFile {
         if (doubts.stream().anyMatch(Doubt::stops)) {

@@ -46,6 +46,8 @@ final class Survey {
     private final AmountSurvey amounts;
     private final ValueSurvey values;
     private final OrderSurvey orders;
+    private final ClosingLines closings;
+    private final PaymentDates payments;
     private final Money.Decimals decimals;
     /** The store of lines without one, or null. */
     private final String store;
@@ -66,6 +68,8 @@ final class Survey {
         amounts = new AmountSurvey(columns, unknown, decimals);
         values = new ValueSurvey(columns, unknown, meanings, answers.currency());
         orders = new OrderSurvey(columns, unknown, decimals);
+        closings = new ClosingLines(columns, unknown, meanings);
+        payments = new PaymentDates(columns, meanings);
         findCurrency(IN_HEADING, columns.heading(Field.AMOUNT));
     }
 
@@ -97,6 +101,8 @@ final class Survey {
         sales++;
         cents += counted;
         amounts.add(entry);
+        closings.add(entry);
+        payments.add(entry);
         values.add(entry, null, false);
         orders.add(entry, true);
     }
@@ -164,6 +170,11 @@ final class Survey {
             found.add(new Doubt(Doubt.Kind.CURRENCY, "", true, List.of(all)));
         }
         found.addAll(values.doubts());
+        for (Optional<Doubt> doubt : List.of(closings.doubt(sales, cents, trials), payments.doubt())) {
+            doubt.filter(one -> found.stream()
+                            .noneMatch(asked -> asked.stops() && asked.column().equals(one.column())))
+                    .ifPresent(found::add);
+        }
         if (!answers.coversOrders()) {
             orders.doubt(amounts.hasOtherColumns(), trials).ifPresent(found::add);
         }
@@ -193,7 +204,7 @@ final class Survey {
         long excess = cents - cents(expected);
         List<Doubt.Choice> found = new ArrayList<>(trials.run(values.answersThatRemove(excess)));
         found.addAll(trials.run(orders.answers()));
-        found.addAll(trials.run(amounts.candidates()));
+        found.addAll(trials.run(amounts.allCandidates()));
         found.removeIf(choice -> choice.sum().compareTo(expected) != 0);
         amounts.unused().stream()
                 .filter(column -> Math.abs(cents(column.sum())) == Math.abs(excess))

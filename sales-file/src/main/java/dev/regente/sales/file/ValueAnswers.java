@@ -7,12 +7,15 @@ import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Labels;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Applies the meanings that the user gave to values. Not thread-safe. */
 final class ValueAnswers {
     private final Map<Integer, Map<String, Meaning>> byColumn = new HashMap<>();
+    private final Set<Integer> coveredColumns = new HashSet<>();
     private final Cache<String> keys = new Cache<>(Answers::key);
     private final Cache<ValueCategory> senses = new Cache<>(ValueCategory::of);
 
@@ -21,11 +24,15 @@ final class ValueAnswers {
         for (Answers.Value value : answers.values()) {
             int index = indexes.computeIfAbsent(value.column(), label -> Labels.find(columns.header(), label));
             byColumn.computeIfAbsent(index, any -> new HashMap<>()).put(value.value(), value.meaning());
+            if (sense(value.value()) != ValueCategory.NOTHING && !ClosingLines.speaksOfClosing(value.value())) {
+                coveredColumns.add(index);
+            }
         }
     }
 
+    /** Whether the user explained a value of this column. An answer about empty cells or closing lines says nothing about the others. */
     boolean covers(int column) {
-        return byColumn.containsKey(column);
+        return coveredColumns.contains(column);
     }
 
     ValueCategory sense(String text) {

@@ -83,6 +83,13 @@ public final class Answers {
         return new Answers(all);
     }
 
+    /** Returns these answers without the one with this text. */
+    public Answers without(String text) {
+        Map<String, Answer> rest = new LinkedHashMap<>(byQuestion);
+        rest.values().removeIf(answer -> answer.text().equals(text));
+        return new Answers(rest);
+    }
+
     private static void add(String text, Map<String, Answer> all) {
         String[] parts = text.split("=", 3);
         String argument = text.substring(Math.min(text.length(), parts[0].length() + 1));

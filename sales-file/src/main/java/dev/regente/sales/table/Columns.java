@@ -122,7 +122,7 @@ public final class Columns {
         int rank = 0;
         if (found.isEmpty() || mayHaveSeveral(field)) {
             List<Integer> named = findIndexes(field, rank);
-            while (named.isEmpty() && rank < 2) {
+            while (named.isEmpty() && rank < Field.LAST_RANK) {
                 named = findIndexes(field, ++rank);
             }
             found.addAll(named);

@@ -86,11 +86,19 @@ public enum Field {
     /** The fields on which generated ids depend. This must never change, because servers have sales with these ids. */
     public static final List<Field> OF_IDS = List.of(ID, STORE, AMOUNT, DATE, SELLER, PRODUCT, NOTE);
 
+    /** The last of the ranks of {@link #hasName(String, int)}. */
+    static final int LAST_RANK = 3;
+
+    private static final Pattern REVENUE = Pattern.compile(
+            "(total |gross )?(faturamento|revenue|facturacion)( total| bruto)?|(valor|total) faturado|receita (total|bruta)");
+
     private final Set<String> names;
     /** Used only if no column has one of {@link #names}. */
     private final Set<String> alternativeNames;
     /** Used only if no column has one of the other names. Release 0.2 ignored such columns, so generated ids ignore them, too. */
     private final Pattern laterNames;
+
+    private final Set<String> joinedNames;
 
     Field(String names, String alternativeNames) {
         this(names, alternativeNames, "");
@@ -99,21 +107,29 @@ public enum Field {
     Field(String names, String alternativeNames, String laterNames) {
         this.names = Set.of(names.split(", "));
         this.alternativeNames = Set.of(alternativeNames.split(",\\s*"));
+        joinedNames = Set.copyOf(List.of(alternativeNames.replace(" ", "").split(",\\s*")));
         this.laterNames = Pattern.compile(laterNames.replace("\n", ""));
     }
 
-    /** Whether this is a heading of a column with this role, of the given rank: the first names, the alternative ones, the later ones. */
+    /** Whether this is a heading of a column with this role, of the given rank: the first names, the alternative ones, the later ones, the last resort. */
     boolean hasName(String name, int rank) {
         return !name.isEmpty()
                 && switch (rank) {
                     case 0 -> names.contains(name);
                     case 1 -> alternativeNames.contains(name);
-                    default -> laterNames.matcher(name).matches();
+                    case 2 -> laterNames.matcher(name).matches();
+                    default -> isLastResort(name);
                 };
+    }
+
+    /** Names of the two columns that every file needs: written as one word, such as {@code DataHora}, or speaking of revenue. */
+    private boolean isLastResort(String name) {
+        return (this == AMOUNT && REVENUE.matcher(name).matches())
+                || ((this == AMOUNT || this == DATE) && joinedNames.contains(name));
     }
 
     /** Whether this is any heading of a column with this role. */
     public boolean hasName(String name) {
-        return hasName(name, 0) || hasName(name, 1) || hasName(name, 2);
+        return hasName(name, 0) || hasName(name, 1) || hasName(name, 2) || hasName(name, LAST_RANK);
     }
 }

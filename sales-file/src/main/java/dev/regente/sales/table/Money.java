@@ -70,7 +70,7 @@ public final class Money {
     }
 
     /** Parses a number of pieces, or a weight with three decimals. Returns empty if it is unclear whether those are thousands. */
-    static Optional<BigDecimal> quantity(String written, Decimals decimals) {
+    public static Optional<BigDecimal> quantity(String written, Decimals decimals) {
         char separator = decimals == Decimals.COMMA ? ',' : '.';
         boolean isWeight = written.matches("-?0[.,]\\d{3}")
                 || (decimals != Decimals.UNKNOWN && written.matches("-?\\d{1,3}[" + separator + "]\\d{3}"));

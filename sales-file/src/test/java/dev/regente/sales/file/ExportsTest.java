@@ -71,6 +71,37 @@ class ExportsTest {
         assertThat(upload.offeredAnswers()).containsExactly("sale=Tipo=Bônus", "return=Tipo=Bônus", "skip=Tipo=Bônus");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            skip=Tipo=Prêmio     | true
+            sale=Tipo=Prêmio     | true
+            once-per=Tipo        | true
+            store-name=Feira=sul | true
+            column=paid=Pago em  | true
+            skip=Tipo=Bônus      | false
+            sale=Tipo=Bônus      | false
+            return=Tipo=Bônus    | false
+            column=amount=Valor  | false
+            """)
+    void answerThatChangesNothingIsNamed(String answer, boolean isNamed) throws Exception {
+        String text = "Data;Pago em;Tipo;Valor/2026-03-05;2026-03-05;Venda;100,00/2026-03-06;2026-03-06;Bônus;5,00";
+        SalesFile sales = Upload.check(file(text), List.of(answer)).file();
+
+        assertThat(sales.answersWithoutEffect(Answers.NONE.and(List.of(answer))))
+                .hasSize(isNamed ? 1 : 0);
+    }
+
+    @Test
+    void expectedTotalIsExplainedByUnitPrices() throws Exception {
+        SalesFile sales =
+                Upload.check(file("Qtd;Total/3;5,00/2;8,00"), List.of()).file();
+
+        assertThatThrownBy(() -> sales.requireTotal(new BigDecimal("31")))
+                .isInstanceOfSatisfying(
+                        UnusableFile.class,
+                        e -> assertThat(sums(e.doubts().get(0).choices())).containsExactly("Total × Qtd 2 31.00"));
+    }
+
     @Test
     void guessCountsWhatIsNotKnownAsSale() throws Exception {
         assertThat(Upload.result(file(KINDS), List.of(Answers.GUESS))).isEqualTo("3 sales, 125.00");

@@ -46,6 +46,19 @@ class OrderProperties {
                 .ofMaxSize(6);
     }
 
+    /** A refunded order with the number and total of an earlier day cannot be told from a later refund of that day's order. */
+    @Provide
+    Arbitrary<List<Order>> distinctOrders() {
+        return orders().map(all -> {
+            List<Order> distinct = new ArrayList<>();
+            for (Order one : all) {
+                int total = one.total() + (one.refund() > 0 ? distinct.size() : 0);
+                distinct.add(new Order(one.items(), total, one.refund(), one.refundAt(), one.status()));
+            }
+            return distinct;
+        });
+    }
+
     @Provide
     Arbitrary<Layout> layouts() {
         return Combinators.combine(
@@ -137,7 +150,7 @@ class OrderProperties {
 
     @Property(tries = 300, seed = SEED)
     void refundCountsOnAnyLineAndNoDayLosesItsOrder(
-            @ForAll("orders") List<Order> orders, @ForAll("layouts") Layout layout) throws IOException {
+            @ForAll("distinctOrders") List<Order> orders, @ForAll("layouts") Layout layout) throws IOException {
         byte[] file = file(orders, new Layout(layout.amount(), layout.repeats(), false));
         List<String> answers = List.of("sale=Status=Pending", "sale=Status=Held back");
         Upload upload = Upload.check(file, answers);
@@ -154,7 +167,7 @@ class OrderProperties {
     }
 
     @Property(tries = 60, seed = SEED)
-    void otherTotalIsRefusedAndEachExplanationGivesTheExpectedOne(@ForAll("orders") List<Order> orders)
+    void otherTotalIsRefusedAndEachExplanationGivesTheExpectedOne(@ForAll("distinctOrders") List<Order> orders)
             throws IOException {
         byte[] file = file(orders, new Layout("Order Total", true, false));
         List<String> answers = List.of("sale=Status=Pending", "sale=Status=Held back");

@@ -36,7 +36,7 @@ function table(id, title, choices, name, buttons) {
 /** Returns an element for each question; its buttons call `onAnswer` with their answer. */
 export function questions(doubts, disabled, onAnswer) {
   return doubts.map(({ kind, column, choices }, index) => {
-    const name = ({ text }) => (kind === 'order' ? say('import.doubt.' + text) : text);
+    const name = ({ text }) => (kind === 'order' ? say('import.doubt.' + text) : text || say('import.no-value'));
     const buttons = (choice) => choice.answers.map((answer) => make('button', { type: 'button', class: 'small', disabled, 'data-answer': answer,
       'aria-label': `${name(choice)}: ${verb(answer)}`, onclick: () => onAnswer(answer) }, verb(answer)));
     return table('import-doubt-' + index, say('import.doubt.' + (column === '' ? 'stated-currency' : kind), column), choices, name, buttons);

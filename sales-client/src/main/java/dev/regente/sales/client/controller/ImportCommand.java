@@ -224,6 +224,9 @@ public final class ImportCommand extends SalesAction.Change {
                 summary = sales.check(
                         () -> new FileSummary(today, client.session().manager(), bar::advance));
                 sales.requireCertain();
+                for (String answer : sales.answersWithoutEffect(givenAnswers())) {
+                    summary.note("no-effect", SafeText.of(DoubtView.option(answer)));
+                }
                 sales.requireTotal(expected);
                 if (answerOptions.savesLayout) {
                     new ImportLayout(this).save(sales, hints.answers());

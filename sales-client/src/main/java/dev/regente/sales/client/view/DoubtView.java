@@ -18,7 +18,7 @@ public record DoubtView(Texts texts) {
     private static final Pattern EXPANDED = Pattern.compile("[\"`\\\\!]|\\$[^) ]");
 
     /** Returns an answer as it is typed on a command line. */
-    static String option(String answer) {
+    public static String option(String answer) {
         String[] parts = answer.split("=", 2);
         if (parts.length == 1) {
             return "--" + answer;
@@ -37,7 +37,7 @@ public record DoubtView(Texts texts) {
         lines.add(texts.text("import.doubt." + kind, doubt.column()));
         for (Doubt.Choice choice : doubt.choices()) {
             String name =
-                    doubt.kind() == Doubt.Kind.ORDER ? texts.text("import.doubt." + choice.text()) : choice.text();
+                    doubt.kind() == Doubt.Kind.ORDER ? texts.text("import.doubt." + choice.text()) : valueName(choice);
             String options = choice.answers().stream()
                     .map(DoubtView::option)
                     .collect(Collectors.joining(" " + texts.text("import.doubt.or") + " "));
@@ -53,9 +53,13 @@ public record DoubtView(Texts texts) {
     List<String> breakdown(SalesFile.Breakdown column) {
         List<String> lines = new ArrayList<>(List.of(texts.text("import.by-value", column.column())));
         for (Doubt.Choice value : column.values()) {
-            lines.add("  " + sum(value.text().isEmpty() ? texts.text("import.no-value") : value.text(), value));
+            lines.add("  " + sum(valueName(value), value));
         }
         return lines;
+    }
+
+    private String valueName(Doubt.Choice value) {
+        return value.text().isEmpty() ? texts.text("import.no-value") : value.text();
     }
 
     private String sum(String name, Doubt.Choice choice) {
