@@ -37,7 +37,7 @@ final class InteractiveDemo {
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
     }
 
-    /** Runs until the user quits or the input ends. */
+    /** Runs until the user quits or the input ends. Ctrl-C in any menu also ends it, because the servers get that signal too. */
     void run() throws IOException, InterruptedException, SalesException {
         ClusterWatch watch = new ClusterWatch(nodes);
         watch.await(seen -> (seen.coordinator().isPresent() && seen.allMayVote()) || !nodes.allRun(), START_TIMEOUT);
@@ -49,10 +49,13 @@ final class InteractiveDemo {
         // "kill" takes the leader, and the node with the lowest rank is the last to lead
         terminal.show(text("pages", nodes.address(nodes.ids().get(0))));
         boolean stay = true;
-        while (stay) {
+        while (stay && !terminal.wasInterrupted()) {
             terminal.show(text("menu"));
             Optional<String> typed = terminal.ask(text("prompt"));
             stay = typed.isPresent() && execute(typed.get().strip().toLowerCase(Locale.ROOT), watch);
+        }
+        if (terminal.wasInterrupted()) {
+            terminal.show(text("interrupted"));
         }
     }
 
@@ -123,7 +126,7 @@ final class InteractiveDemo {
             nodes.start(id);
         }
         String names = stopped.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        terminal.show(text("restarted", names));
+        terminal.show(text(stopped.contains(nodes.principal()) ? "restarted" : "restarted-follower", names));
         int principal = nodes.principal();
         if (watch.await(seen -> seen.coordinator().equals(OptionalInt.of(principal)), ELECTION_TIMEOUT)) {
             terminal.show(describeCoordinator(watch));

@@ -13,10 +13,13 @@ import org.junit.jupiter.api.Test;
 
 /** The interactive demonstration with scripted input. */
 class InteractiveDemoIT {
+    private static final String CTRL_C = "^C";
+
     /** A terminal that returns the given lines, then the end of input. */
     private static final class ScriptedTerminal implements Terminal {
         private final Deque<String> lines;
         private final StringBuilder shown = new StringBuilder();
+        private boolean interrupted;
 
         ScriptedTerminal(String... lines) {
             this.lines = new ArrayDeque<>(List.of(lines));
@@ -30,7 +33,14 @@ class InteractiveDemoIT {
         @Override
         public Optional<String> ask(String prompt) {
             shown.append(prompt).append('\n');
-            return Optional.ofNullable(lines.poll());
+            String line = lines.poll();
+            interrupted |= CTRL_C.equals(line);
+            return Optional.ofNullable(line).filter(typed -> !typed.equals(CTRL_C));
+        }
+
+        @Override
+        public boolean wasInterrupted() {
+            return interrupted;
         }
 
         @Override
@@ -46,6 +56,13 @@ class InteractiveDemoIT {
         }
         assertThat(terminal.lines).isEmpty();
         return terminal.shown.toString();
+    }
+
+    @Test
+    void ctrlCInMenuOfSellerEndsTheDemo() throws Exception {
+        assertThat(runDemo(Locale.ENGLISH, "seller", CTRL_C))
+                .containsOnlyOnce("Demo: ")
+                .endsWith("To leave only a menu, type 0.\n");
     }
 
     @Test

@@ -25,6 +25,7 @@ public final class SystemTerminal implements Terminal {
 
     private final BufferedReader in;
     private final PrintWriter out;
+    private boolean interrupted;
 
     /** @param out the output if the terminal cannot edit lines */
     public SystemTerminal(PrintWriter out) {
@@ -109,7 +110,13 @@ public final class SystemTerminal implements Terminal {
         try {
             return Optional.of(editor.readLine(prompt, mask));
         } catch (UserInterruptException | EndOfFileException e) {
+            interrupted |= e instanceof UserInterruptException;
             return Optional.empty();
         }
+    }
+
+    @Override
+    public boolean wasInterrupted() {
+        return interrupted;
     }
 }
