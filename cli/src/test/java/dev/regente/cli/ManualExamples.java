@@ -101,20 +101,6 @@ abstract class ManualExamples {
                 .start()) {}
     }
 
-    void majority(Application worker) throws Exception {
-        Election election = Election.builder("orders")
-                .node(1)
-                .peers("1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101")
-                .data(Path.of("data/n1"))
-                .security(Security.key(Path.of("cluster.key")))
-                .onElected(lead -> worker.start(lead.token()))
-                .stepDownWhenOnElectedFails()
-                .onRevoked((lead, reason) -> worker.stop())
-                .build()
-                .start();
-        election.close();
-    }
-
     void eligibility(ElectionBuilder builder, Connection connection, Application cache) throws Exception {
         builder.eligibleWhen(() -> {
             if (!connection.isValid(1)) {

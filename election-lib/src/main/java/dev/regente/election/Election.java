@@ -117,6 +117,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * Returns the address of the leader's application, if this node knows a leader that {@linkplain ElectionBuilder#advertise
      * advertises} one. Redirect callers there if this node cannot serve them.
      */
+    @Override
     public Optional<Service> leaderService() {
         return leadership().leader().map(services()::get);
     }

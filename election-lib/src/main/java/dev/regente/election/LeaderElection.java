@@ -21,6 +21,14 @@ public interface LeaderElection {
     Leadership leadership();
 
     /**
+     * Returns the address of the leader's application, if this node knows a leader that {@linkplain ElectionBuilder#advertise
+     * advertises} one. Redirect callers there if this node cannot serve them.
+     */
+    default Optional<Service> leaderService() {
+        return Optional.empty();
+    }
+
+    /**
      * Does work under the token of this node's lead.
      *
      * @throws NotLeaderException if this node does not lead; the work was then not started

@@ -1,5 +1,12 @@
 package dev.regente.election.testing;
 
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.HashMap;
+import java.util.Map;
+import dev.regente.election.Service;
+import dev.regente.election.RevokeReason;
 import dev.regente.election.Election;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
@@ -22,7 +29,8 @@ import java.util.Optional;
  * billing.tick();
  * }</pre>
  *
- * <p>Thread-safe. It has no callbacks: the test itself calls what {@code onElected} and {@code onRevoked} would do.
+ * <p>Thread-safe. The callbacks {@link #onElected} and {@link #onRevoked} run at once, on the thread that changes the leader and
+ * with the lock of this object held. What they throw reaches that thread.
  */
 public final class FakeElection implements LeaderElection {
     /** The token of {@link #leading()}. */
@@ -37,6 +45,10 @@ public final class FakeElection implements LeaderElection {
     private int questionsLeft = NO_LIMIT;
 
     private Optional<Duration> clockOffset = Optional.empty();
+
+    private final Map<NodeId, Service> services = new HashMap<>();
+    private Consumer<Lead> elected = begun -> {};
+    private BiConsumer<Lead, RevokeReason> revoked = (ended, reason) -> {};
 
     private FakeElection() {}
 
@@ -55,8 +67,29 @@ public final class FakeElection implements LeaderElection {
         return new FakeElection();
     }
 
+    /** Sets the function to call when this node becomes the leader. If it leads already, the function is called now. */
+    public synchronized FakeElection onElected(Consumer<Lead> callback) {
+        elected = Objects.requireNonNull(callback, "onElected");
+        if (lead != null) {
+            callback.accept(lead);
+        }
+        return this;
+    }
+
+    /** Sets the function to call when a leadership of this node is over. */
+    public synchronized FakeElection onRevoked(BiConsumer<Lead, RevokeReason> callback) {
+        revoked = Objects.requireNonNull(callback, "onRevoked");
+        return this;
+    }
+
+    /** Sets the address that {@link #leaderService} returns while this node number leads. */
+    public synchronized FakeElection advertise(int node, String address) {
+        services.put(NodeId.of(node), new Service(address, Map.of()));
+        return this;
+    }
+
     /**
-     * Makes this node the leader.
+     * Makes this node the leader. If it leads already, that leadership ends first, as {@link RevokeReason#RENEWED}.
      *
      * @param token larger than every earlier one, as in a real election
      */
@@ -65,27 +98,45 @@ public final class FakeElection implements LeaderElection {
             throw new IllegalArgumentException(
                     "the token of a new lead is larger than " + leadership.term() + ", not " + token);
         }
+        endLeadership(leaderless(), RevokeReason.RENEWED);
         lead = Lead.of(token, () -> leads(token));
         leadership = new Leadership(Optional.of(SELF), token, true, false, Instant.now());
         questionsLeft = NO_LIMIT;
+        elected.accept(lead);
         return this;
     }
 
-    /** Makes another node the leader, under the next token. */
+    /** Makes another node the leader, under the next token. A leadership of this node ends as {@link RevokeReason#SUPERSEDED}. */
     public synchronized FakeElection follow(int leader) {
         if (leader == SELF.number()) {
             throw new IllegalArgumentException("this node is node 1: use lead(token)");
         }
-        lead = null;
-        leadership = new Leadership(Optional.of(NodeId.of(leader)), leadership.term() + 1, false, false, Instant.now());
+        endLeadership(new Leadership(Optional.of(NodeId.of(leader)), leadership.term() + 1, false, false, Instant.now()), RevokeReason.SUPERSEDED);
         return this;
     }
 
-    /** Leaves the cluster without a leader. */
+    /** Leaves the cluster without a leader. A leadership of this node ends as {@link RevokeReason#QUORUM_LOST}. */
     public synchronized FakeElection loseLeader() {
-        lead = null;
-        leadership = new Leadership(Optional.empty(), leadership.term(), false, false, Instant.now());
+        return loseLeader(RevokeReason.QUORUM_LOST);
+    }
+
+    /** Leaves the cluster without a leader. A leadership of this node ends for this reason. */
+    public synchronized FakeElection loseLeader(RevokeReason reason) {
+        endLeadership(leaderless(), reason);
         return this;
+    }
+
+    private Leadership leaderless() {
+        return new Leadership(Optional.empty(), leadership.term(), false, false, Instant.now());
+    }
+
+    private void endLeadership(Leadership next, RevokeReason reason) {
+        Lead ended = lead;
+        lead = null;
+        leadership = next;
+        if (ended != null) {
+            revoked.accept(ended, reason);
+        }
     }
 
     /**
@@ -130,6 +181,12 @@ public final class FakeElection implements LeaderElection {
     public synchronized Leadership leadership() {
         isLeader();
         return leadership;
+    }
+
+    /** Returns what {@link #advertise} has set for the leader. */
+    @Override
+    public synchronized Optional<Service> leaderService() {
+        return leadership().leader().map(services::get);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.regente.election.testing;
 
+import dev.regente.election.Service;
+import dev.regente.election.RevokeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +15,30 @@ import org.junit.jupiter.api.Test;
 
 class FakeElectionTest {
     private final List<Long> ran = new ArrayList<>();
+
+    @Test
+    void callbacksAlternateAndGetTheReason() {
+        List<String> calls = new ArrayList<>();
+        FakeElection election = FakeElection.leading()
+                .onElected(lead -> calls.add("elected " + lead.token()))
+                .onRevoked((lead, reason) -> calls.add(reason + " " + lead.token() + " " + lead.isValid()));
+
+        election.lead(8).follow(2).loseLeader().lead(10).loseLeader(RevokeReason.CLOSED).lead(11).loseLeadAfter(0);
+
+        assertThat(election.isLeader()).isFalse();
+        assertThat(String.join(", ", calls))
+                .isEqualTo("elected 7, RENEWED 7 false, elected 8, SUPERSEDED 8 false, "
+                        + "elected 10, CLOSED 10 false, elected 11, QUORUM_LOST 11 false");
+    }
+
+    @Test
+    void serviceIsThatOfTheLeader() {
+        FakeElection election = FakeElection.following().advertise(2, "https://two.example.org");
+
+        assertThat(election.leaderService().map(Service::address)).contains("https://two.example.org");
+        assertThat(election.follow(3).leaderService()).isEmpty();
+        assertThat(election.loseLeader().leaderService()).isEmpty();
+    }
 
     @Test
     void leaderRunsWork() {
