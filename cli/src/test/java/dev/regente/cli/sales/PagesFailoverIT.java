@@ -55,6 +55,22 @@ class PagesFailoverIT extends PagesFixture {
     }
 
     @Test
+    void clusterPageSaysWhatIsAtRiskAndWhatIsUnknown() throws Exception {
+        browser.open(cluster.address(3) + "/cluster");
+        browser.awaitText("#coordinator-why", "prontos para assumir");
+
+        cluster.processes().kill(1);
+        browser.awaitText("#coordinator-why", "O nó 1 não responde. Mais uma falha interrompe as vendas.");
+
+        cluster.processes().kill(2);
+        browser.awaitText("#nodes [data-node='3']", "não conhece coordenador", "desconhecido");
+        assertThat(cluster.client().status())
+                .filteredOn(view -> view.answered())
+                .singleElement()
+                .matches(view -> view.cluster().path("term").asLong() > 0, "keeps the last term");
+    }
+
+    @Test
     void pageContinuesWithOtherNodeAfterCoordinatorIsKilled() throws Exception {
         page.logIn(cluster.address(3));
         page.awaitSampleTotals();

@@ -931,6 +931,24 @@ class SalesCommandIT {
     }
 
     @Test
+    void statusCheckFailsOnlyWithoutCoordinator() {
+        String address = node.address().toString();
+        assertThat(run("--servers", address, "status", "--check").status()).isZero();
+        node.on("GET", "/api/cluster", 200, """
+                {"self":1,"leader":null,"term":7,"serving":false,"nodes":[{"id":1,"lastIndex":20,"lag":null}]}""");
+
+        Result check = run("--servers", address, "status", "--check");
+
+        assertThat(check.status()).isEqualTo(1);
+        assertThat(check.out()).contains("term 7, lag unknown");
+        assertThat(check.err()).contains("No coordinator is serving");
+        assertThat(run("--servers", address, "--json", "status", "--check").out())
+                .hasLineCount(1)
+                .contains("no-coordinator", "\"nodes\"");
+        assertThat(run("--servers", address, "status").status()).isZero();
+    }
+
+    @Test
     void statusNeedsNoLogin() {
         Result status = run("--servers", node.address().toString(), "status");
 

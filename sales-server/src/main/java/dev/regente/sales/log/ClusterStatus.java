@@ -12,7 +12,7 @@ import java.util.OptionalLong;
  *
  * @param self this node
  * @param leader the leader, if known; it may not serve yet
- * @param term the leader's term, 0 if none is known
+ * @param term the term of the leader, or of the last one; 0 if this node has known none since it started
  * @param token the fencing token under which this node serves, 0 if it does not
  * @param serving whether this node is the coordinator and accepts requests
  * @param ageMillis how long ago this node's data was known to be complete; empty if it never was

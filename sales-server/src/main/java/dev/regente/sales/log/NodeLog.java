@@ -1,5 +1,6 @@
 package dev.regente.sales.log;
 
+import java.util.concurrent.atomic.AtomicLong;
 import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
@@ -45,6 +46,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private final long process = new SecureRandom().nextLong();
 
     private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
+    private final AtomicLong lastTerm = new AtomicLong();
     private Attachment<ContactMessage> contact;
     /** Null until {@link #connect} sets it. */
     private volatile Election election;
@@ -78,7 +80,9 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     public abstract void started();
 
     /** Called with each event of the election, on its listener thread. */
-    public void onElection(ElectionEvent event) {}
+    public void onElection(ElectionEvent event) {
+        lastTerm.accumulateAndGet(leadership().term(), Math::max);
+    }
 
     @Override
     public abstract void close();
@@ -213,7 +217,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         return new ClusterStatus(
                 self,
                 known.leader(),
-                known.term(),
+                known.leader().isPresent() ? known.term() : lastTerm.get(),
                 token,
                 token != 0,
                 ageMillis(),

@@ -324,6 +324,7 @@ public class ReplicatedLog extends NodeLog {
     /** Tells the operator what only this node has, when the election has found that its disk is stale. */
     @Override
     public void onElection(ElectionEvent event) {
+        super.onElection(event);
         if (event.kind() != ElectionEvent.Kind.EXPLAIN
                 || !event.explanation().key().equals(Explanation.STALE_DISK)) {
             return;

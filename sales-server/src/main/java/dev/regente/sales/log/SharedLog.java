@@ -70,6 +70,7 @@ public final class SharedLog extends NodeLog {
 
     @Override
     public void onElection(ElectionEvent event) {
+        super.onElection(event);
         if (event.kind() == ElectionEvent.Kind.ELECTED) {
             electedToken = event.term();
         } else if (event.kind() == ElectionEvent.Kind.REVOKED && electedToken == event.term()) {

@@ -16,10 +16,20 @@ import { number, say, onLanguage } from './words.js';
 const opened = Date.now();
 let self = null;
 
+/** Says which voters are out, and how many more failures the cluster survives. */
+function reserve(all) {
+  const voters = all.filter((one) => one.role !== 'observer');
+  const out = voters.filter((one) => one.silent || one.view?.noVote);
+  const spare = voters.length - out.length - (Math.floor(voters.length / 2) + 1);
+  if (out.length === 0) return say(spare > 0 ? 'headline.leads.why' : 'headline.no-spare');
+  const causes = out.map((one) => say(one.silent ? 'headline.down' : 'headline.no-vote', one.id));
+  return [...causes, spare > 0 ? say('headline.spare', spare) : say('headline.last')].join(' ');
+}
+
 /** Returns the headline, which is readable from the last row of a room, and an explanation for new readers. */
 function headline(all, leader) {
   const answering = all.filter((one) => one.view && !one.silent).length;
-  if (leader) return [say('headline.leads', leader.id), say('headline.leads.why')];
+  if (leader) return [say('headline.leads', leader.id), reserve(all)];
   if (answering === 0 && isAsking()) return [say('headline.asking'), ''];
   if (answering === 0) return [say('headline.silent'), say('headline.silent.why')];
   const voters = all.filter((one) => one.role !== 'observer').length;

@@ -41,10 +41,11 @@ const servesThisPage = (one) => one.http.replace('//localhost:', '//127.0.0.1:')
 function logOf(one) {
   const known = coordinator()?.view.nodes.find((other) => other.id === one.id) ?? one;
   if (known.lastIndex === null || known.lastIndex === undefined) return null;
-  return { lastIndex: known.lastIndex, lag: known.lag ?? 0 };
+  return { lastIndex: known.lastIndex, lag: coordinator() ? known.lag ?? null : null };
 }
 
 function lagText(entries) {
+  if (entries === null) return say('node.lag.unknown');
   if (entries === 0) return say('node.lag.none');
   return entries === 1 ? say('node.lag.one') : say('node.lag.entries', number(entries));
 }

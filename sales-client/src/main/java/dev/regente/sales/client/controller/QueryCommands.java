@@ -145,6 +145,11 @@ public final class QueryCommands {
     /** Shows which coordinator each node knows; needs no login. */
     @Command(name = "status", description = "Ask every node who coordinates.")
     public static final class Status extends SalesAction {
+        @Option(names = "--check", description = "Exit with 1 if no coordinator is serving; for scripts and monitors.")
+        private boolean check;
+
+        private final ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
+
         @Override
         protected void run() throws SalesException {
             List<NodeStatus> views = options().newClient().status();
@@ -153,14 +158,29 @@ public final class QueryCommands {
                         views.stream().map(view -> view.address().toString()).collect(Collectors.joining(", "));
                 throw SalesException.notDone(SalesException.Kind.NO_NODE, tried, "1500 ms");
             }
-            ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
             for (NodeStatus view : views) {
                 ObjectNode node =
                         nodes.addObject().put("address", view.address().toString());
                 node.set("cluster", view.cluster());
                 node.put("trouble", view.trouble());
             }
-            print(object().set("nodes", nodes), new ReportView(texts()).status(views));
+            String text = new ReportView(texts()).status(views);
+            List<NodeStatus> answered = views.stream().filter(NodeStatus::answered).toList();
+            if (check && answered.stream().noneMatch(view -> view.cluster().path("serving").asBoolean())) {
+                if (!options().json()) {
+                    printLine(out(), text);
+                }
+                throw SalesException.notDone(
+                        SalesException.Kind.NO_COORDINATOR, String.valueOf(answered.size()), String.valueOf(views.size()));
+            }
+            print(object().set("nodes", nodes), text);
+        }
+
+        @Override
+        void addDetails(ObjectNode problem) {
+            if (!nodes.isEmpty()) {
+                problem.set("nodes", nodes);
+            }
         }
     }
 }

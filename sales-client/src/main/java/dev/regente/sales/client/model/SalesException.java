@@ -23,6 +23,8 @@ public final class SalesException extends Exception {
         WRONG_PASSWORD,
         /** No node accepted a connection before the deadline. Arguments: the nodes, the deadline. */
         NO_NODE,
+        /** Nodes responded, but none serves. Arguments: how many responded, how many were asked. */
+        NO_COORDINATOR,
         /** Nodes responded, but the deadline passed without a result. Arguments: the deadline, the node and reason of the last problem. */
         DEADLINE,
         /** A node redirected to an address outside the known nodes. Arguments: the node, the address. */

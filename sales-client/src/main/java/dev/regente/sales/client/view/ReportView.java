@@ -161,7 +161,7 @@ public record ReportView(Texts texts) {
                         view.address(),
                         self,
                         role,
-                        cluster.path("term").asText("?"),
+                        cluster.path("term").asLong() > 0 ? String.valueOf(cluster.path("term").asLong()) : texts.text("status.unknown"),
                         leads ? serving : "")
                 + health(cluster, self);
     }
@@ -170,8 +170,9 @@ public record ReportView(Texts texts) {
     private String health(JsonNode cluster, String self) {
         StringBuilder text = new StringBuilder();
         for (JsonNode node : cluster.path("nodes")) {
-            if (node.path("id").asText().equals(self) && node.path("lag").isNumber()) {
-                text.append(texts.text("status.lag", node.path("lag").asText()));
+            if (node.path("id").asText().equals(self) && node.has("lag")) {
+                JsonNode lag = node.path("lag");
+                text.append(lag.isNumber() ? texts.text("status.lag", lag.asText()) : texts.text("status.lag-unknown"));
             }
         }
         JsonNode end = cluster.path("certificateEnd");
