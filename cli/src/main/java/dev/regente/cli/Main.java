@@ -258,6 +258,7 @@ public final class Main {
 
     private static CommandLine configure(CommandLine line, String name) {
         withVersion(line);
+        HelpLayout.apply(line);
         return line.setCommandName(name)
                 .setExpandAtFiles(false) // see OptionsFiles
                 .setCaseInsensitiveEnumValuesAllowed(true)

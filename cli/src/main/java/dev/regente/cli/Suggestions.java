@@ -18,6 +18,7 @@ final class Suggestions {
     static Optional<String> forCommand(String typed) {
         Map<String, String> meanings = new LinkedHashMap<>();
         Main.COMMANDS.forEach(command -> meanings.put(command.name(), command.name()));
+        meanings.put("serve", "server"); // more likely than "sim serve"
         meanings.put("version", "--version");
         meanings.put("help", "--help");
         for (Main.Command command : Main.COMMANDS) {

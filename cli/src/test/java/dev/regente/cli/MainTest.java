@@ -89,6 +89,7 @@ class MainTest {
         "dmeo, demo",
         "Sim, sim",
         "servr, server",
+        "serve, server",
         "import, sales import",
         "playground, sim playground",
         "playgroud, sim playground",
@@ -113,6 +114,24 @@ class MainTest {
         return Main.COMMANDS.stream()
                 .map(command -> DynamicTest.dynamicTest(command.name(), () -> assertThat(run(command.name(), "--help"))
                         .isZero()));
+    }
+
+    @Test
+    void helpListsEachCommandInOneLineAndBreaksNoExample() {
+        Main.COMMANDS.forEach(command -> assertReadableHelp(Main.commandLine(Main.instance(command), "regente " + command.name())));
+    }
+
+    private static void assertReadableHelp(CommandLine command) {
+        String name = command.getCommandSpec().qualifiedName();
+        CommandLine.Help help = new CommandLine.Help(command.getCommandSpec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        assertThat(help.commandList().lines()).as(name).allMatch(line -> line.matches("  \\S.*\\."));
+        String text = command.getUsageMessage(CommandLine.Help.Ansi.OFF);
+        for (String line : command.getCommandSpec().usageMessage().footer()) {
+            if (line.matches(".*regente .* --.*")) {
+                assertThat(text).as(name).contains(line);
+            }
+        }
+        command.getSubcommands().values().forEach(MainTest::assertReadableHelp);
     }
 
     @Test

@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench cold}: measures how long new clusters take to agree on a leader. */
 @Command(
         name = "cold",
+        header = "Measures how long a new cluster takes to elect a leader.",
         description = "Starts whole clusters on empty disks and measures how long they take to agree on a leader.")
 public final class ColdBench extends Measurement {
     @Mixin

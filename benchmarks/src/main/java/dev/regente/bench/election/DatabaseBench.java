@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench database}: injects faults into instances that elect by a PostgreSQL, and checks what they report. */
 @Command(
         name = "database",
+        header = "Tests an election on PostgreSQL under faults.",
         description =
                 "Injects faults into instances whose leader a PostgreSQL confirms: they are killed, paused and cut off from"
                         + " each other, and the database refuses connections, is full, read-only or restarts. No token may be given twice,"

@@ -19,6 +19,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench elections}: many named elections on the same nodes. */
 @Command(
         name = "elections",
+        header = "Measures nodes with many named elections.",
         description = "Measures nodes with many named elections: their cost at rest, and their failover after a kill.")
 public final class ElectionsBench extends Measurement {
     @Mixin

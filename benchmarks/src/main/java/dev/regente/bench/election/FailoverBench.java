@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench failover}: measures how long a cluster takes to replace its leader. */
 @Command(
         name = "failover",
+        header = "Measures how long a failover takes.",
         description = "Kills or stops the leader and measures how long the others take to agree on a new one.")
 public final class FailoverBench extends Measurement {
     private static final List<String> MODES = List.of("kill", "pause", "stop", "hand-off", "floor");

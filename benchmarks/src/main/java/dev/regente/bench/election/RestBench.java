@@ -20,6 +20,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench rest}: measures the processor time and memory of idle nodes. */
 @Command(
         name = "rest",
+        header = "Measures what idle nodes cost.",
         description = "Measures what idle nodes cost, beside bare programs with heartbeats and an idle JVM.")
 public final class RestBench extends Measurement {
     private static final String BARE = "bare heartbeat";

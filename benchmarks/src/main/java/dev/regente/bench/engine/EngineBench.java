@@ -29,6 +29,7 @@ import picocli.CommandLine.Spec;
 /** {@code regente sim bench}: measures the events per second and the memory of the simulator. */
 @Command(
         name = "bench",
+        header = "Measures the speed and memory of the simulator.",
         description = "Measures the engine on one core: events a second beside a bare binary heap, and memory.",
         mixinStandardHelpOptions = true)
 public final class EngineBench implements Callable<Integer> {

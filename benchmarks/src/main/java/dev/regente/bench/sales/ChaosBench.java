@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench chaos}: injects faults into sales servers and checks that no sale is lost. */
 @Command(
         name = "chaos",
+        header = "Checks that no sale is lost or doubled under faults.",
         description = "Injects faults into sales servers, while clients write and read, and checks what they saw:"
                 + " linearizable, nothing lost, nothing doubled. Servers are killed, paused, cut off and kept busy, get old"
                 + " copies of their disks or lose them, get full heaps and, if Debian's package faketime is installed, clocks that are a day"

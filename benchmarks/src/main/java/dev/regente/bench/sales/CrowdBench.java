@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench crowd}: measures a sales server while many misbehaving clients are connected. */
 @Command(
         name = "crowd",
+        header = "Measures a coordinator with slow, idle and busy clients.",
         description = "Health checks and sales while slow, idle and busy clients hold on to the coordinator.",
         sortOptions = false)
 public final class CrowdBench extends Measurement {

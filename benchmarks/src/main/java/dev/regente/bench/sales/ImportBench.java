@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench import}: measures what the command {@code sales import} costs its own machine. */
 @Command(
         name = "import",
+        header = "Measures the time and memory of an import.",
         description = "Measures the processor time and memory of sales import, beside FastCSV reading the same file.",
         sortOptions = false)
 public final class ImportBench extends Measurement {

@@ -17,6 +17,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench sales}: measures durable replicated sales per second, compared with etcd. */
 @Command(
         name = "sales",
+        header = "Measures replicated sales per second.",
         description = "Durable replicated sales per second, beside etcd (if it is on the PATH) and fsync alone.",
         sortOptions = false)
 public final class SalesBench extends Measurement {

@@ -14,6 +14,7 @@ import picocli.CommandLine.Option;
 /** {@code regente atm server}: runs the nodes of the cash machine example. */
 @Command(
         name = "server",
+        header = "Runs the cash machine's server, or a local cluster.",
         description = "Runs the cash machine's server: one node, or with --nodes a cluster on this machine.",
         footer = {
             "",

@@ -15,6 +15,7 @@ import picocli.CommandLine.Option;
 /** {@code regente clinic server}: runs the nodes of the clinic example. */
 @Command(
         name = "server",
+        header = "Runs the clinic's server, or a local cluster.",
         description = "Runs the clinic's server: one node, or with --nodes a cluster on this machine.",
         footer = {
             "",

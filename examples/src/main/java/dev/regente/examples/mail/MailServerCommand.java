@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code regente mail server}: runs the nodes of the mail server example. */
 @Command(
         name = "server",
+        header = "Runs the mail server, or a local cluster.",
         description = "Runs the mail server: one node, or with --nodes a cluster on this machine.",
         footer = {"", "Example: regente mail server --nodes 3"})
 public final class MailServerCommand extends ServerCommand {

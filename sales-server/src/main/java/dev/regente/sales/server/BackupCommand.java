@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code regente server backup}: writes a consistent copy of a node's state, even while the node runs. */
 @Command(
         name = "backup",
+        header = "Writes a backup of a node, which may be running.",
         description = "Writes a consistent copy of a node's state into a file; the node may go on with its work.",
         footer = {"", "Exit codes: 0 written, 1 not written, 2 the command line is wrong."})
 final class BackupCommand extends StateCommand {

@@ -21,6 +21,7 @@ import picocli.CommandLine.ParameterException;
 /** {@code regente server init-manager}: writes a request for the first manager into a node's data directory. */
 @Command(
         name = "init-manager",
+        header = "Creates the first manager.",
         description = {
             "Creates the first manager. The password is the first line of standard input.",
             "Run it on the machine of any one node, before or while that runs."

@@ -17,9 +17,10 @@ import picocli.CommandLine.Option;
 /** {@code regente server restore}: starts a new cluster with the state of a backup. */
 @Command(
         name = "restore",
+        header = "Starts a new cluster from a backup.",
         description = {
-            "Begins a new cluster with the state of a backup: run it once for each node, with the same file,",
-            "into directories that are empty or not there yet. It is not for one node of a running cluster."
+            "Starts a new cluster from a backup. Run it once for each node, with the same file and an empty or new"
+ + " data directory. Do not use it for one node of a running cluster."
         },
         footer = {"", "Exit codes: 0 restored, 1 not restored, 2 the command line is wrong."})
 final class RestoreCommand extends StateCommand {

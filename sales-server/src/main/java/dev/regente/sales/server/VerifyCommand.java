@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 /** {@code regente server verify}: checks a node's state or a copy of it for damage. */
 @Command(
         name = "verify",
+        header = "Checks a node's data, or a backup.",
         description = "Checks a node's state, or a copy of one: the file's structure, and totals against sales.",
         footer = {"", "Exit codes: 0 all is well, 1 it is not, 2 the command line is wrong."})
 final class VerifyCommand extends StateCommand {

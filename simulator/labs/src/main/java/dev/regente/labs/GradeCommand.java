@@ -21,6 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lab grade}: grades a folder of submissions, as exported by a learning platform. */
 @Command(
         name = "grade",
+        header = "Grades a folder of submissions.",
         description =
                 "Grades a folder of submissions on all processors. A second call goes on where the first one ended.")
 final class GradeCommand extends LabCommand.Base {

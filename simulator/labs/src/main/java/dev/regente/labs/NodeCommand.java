@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lab node}: runs a student's class as a real node, on the library's transport and storage. */
 @Command(
         name = "node",
+        header = "Runs your solution as a real node over TCP.",
         description = "Runs the class of a project as a node over TCP, and prints who leads.",
         footer = {
             "",

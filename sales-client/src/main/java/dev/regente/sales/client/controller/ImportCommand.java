@@ -38,6 +38,7 @@ import picocli.CommandLine.Parameters;
 /** Records the sales of a file. Repeating the command records none of them twice. */
 @Command(
         name = "import",
+        header = "Record the sales of a CSV file or an Excel workbook.",
         description = {
             "Record the sales of a file: CSV as spreadsheets, tills and web shops save it, or an Excel workbook (.xlsx).",
             "One line names the columns: store and amount and, if wanted, date, id, seller, product, note, payment and customer.",

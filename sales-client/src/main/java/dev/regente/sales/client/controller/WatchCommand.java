@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 /** Shows elections as they happen, and sales too for managers. If the observed node fails, it continues with another one. */
 @Command(
         name = "watch",
+        header = "Show elections and sales as they happen.",
         description = "Show elections as they happen, and to a logged-in manager sales too, until Ctrl-C.")
 public final class WatchCommand extends SalesAction {
     private static final DateTimeFormatter MOMENT = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");

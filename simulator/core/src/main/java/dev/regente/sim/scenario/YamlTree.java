@@ -27,6 +27,9 @@ public final class YamlTree {
     private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.%()/> -]*");
     private static final Pattern TAB = Pattern.compile("(?m)^[ ]*\t");
 
+    /** In the indentation, or after the first key of a line. */
+    private static final Pattern MISPLACED_NO_BREAK_SPACE = Pattern.compile("[ -]*(?:[\\w-]+: *)?[\\u00A0\\u2007\\u202F]");
+
     private final Place place;
     private final String text;
     private final List<YamlTree> items;
@@ -74,6 +77,7 @@ public final class YamlTree {
     /** Parses a text. Values that name files get their content from there; null if there are no files. */
     public static YamlTree parse(String source, String yaml, DataFiles files) {
         YamlEvents events = new YamlEvents(yaml);
+        rejectNoBreakSpace(source, yaml);
         try {
             if (events.next() == null) {
                 throw new ScenarioException(
@@ -101,6 +105,22 @@ public final class YamlTree {
         } catch (YAMLException e) {
             throw new ScenarioException(source + ": the value is not YAML");
         }
+    }
+
+    /** Text that was copied from a web page or a slide may have no-break spaces, which YAML takes for letters. */
+    private static void rejectNoBreakSpace(String source, String yaml) {
+        String[] lines = yaml.split("\n", -1);
+        for (int i = 0; i < lines.length; i++) {
+            Matcher space = MISPLACED_NO_BREAK_SPACE.matcher(lines[i]);
+            if (space.lookingAt()) {
+                throw noBreakSpace(source, i + 1, space.end());
+            }
+        }
+    }
+
+    private static ScenarioException noBreakSpace(String source, int line, int column) {
+        return ScenarioException.at(
+                source, line, column, "this is a no-break space, as in text copied from a web page; replace it with a normal space");
     }
 
     /** Converts the parser's message: lines with a context and a problem, each with a position and a quotation. */

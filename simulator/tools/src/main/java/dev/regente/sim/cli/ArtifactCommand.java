@@ -11,6 +11,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "artifact",
+        header = "Packages a sweep so that others can repeat it.",
         description =
                 "Writes a folder with which others can check and repeat a sweep: scenario, seeds, versions, results,"
                         + " checksums and instructions. Or compares a repeated sweep with such a folder: exit status 0 if all runs"

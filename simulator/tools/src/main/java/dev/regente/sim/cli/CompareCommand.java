@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "compare",
+        header = "Compares two scenarios under the same seeds.",
         description = "Runs two scenarios under the same seeds and prints their difference, pair by pair, with 95 %%"
                 + " intervals. What a scenario expects does not matter here.")
 final class CompareCommand extends SimSubcommand {

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "diff",
+        header = "Shows where two recorded runs differ.",
         description =
                 "Compares two recorded runs by what led to what: the first event at which they part, and the events that"
                         + " only one of them has. Exit status 0 if they are the same but for times, 1 if not, 2 if the input is wrong.")

@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "experiment",
+        header = "Runs a built-in experiment, or lists them.",
         description = "Measures in virtual time and prints a page; without a name, lists the experiments.")
 final class ExperimentCommand extends SimSubcommand {
     @Parameters(

@@ -34,6 +34,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "explore",
+        header = "Tries every order of events, within bounds.",
         description =
                 "Tries every order of deliveries, timers and faults within bounds. Exit status 0 if all held, 1 if"
                         + " something was found, 2 if the input is wrong, or if a search that must be complete is not.",

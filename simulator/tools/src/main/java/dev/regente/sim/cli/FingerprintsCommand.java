@@ -17,6 +17,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "fingerprints",
+        header = "Prints the fingerprints of scenarios.",
         description =
                 "Prints the fingerprints of scenarios, for comparison after a change of the program or the Java version.")
 final class FingerprintsCommand extends SimSubcommand {

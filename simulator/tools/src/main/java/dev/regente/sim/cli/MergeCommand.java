@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "merge",
+        header = "Merges the shards of a sweep.",
         description = "Merges the shards of a sweep: one JSON Lines file and one CSV file, the same bytes for any"
                 + " number of shards. Exit status 2 if runs are missing or doubled.")
 final class MergeCommand extends SimSubcommand {

@@ -12,6 +12,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "playground",
+        header = "Writes the simulator as one web page that works offline.",
         description =
                 "Writes a page with the whole simulator in it: a browser opens it from the disk, without a network.")
 final class PlaygroundCommand extends SimSubcommand {

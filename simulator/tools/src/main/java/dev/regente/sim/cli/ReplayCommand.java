@@ -30,6 +30,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "replay",
+        header = "Repeats a recorded run.",
         description =
                 "Repeats a recorded run, all of it or step by step, or with another choice at one event. Exit status 0"
                         + " if all properties held, 1 if not, 2 if the run cannot start. If the code has changed, the run may"

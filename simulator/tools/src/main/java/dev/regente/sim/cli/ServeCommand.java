@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "serve",
+        header = "Lets you steer a run in the browser.",
         description = "Shows a run in the browser, and lets you choose what happens next. Stop it with Ctrl-C.")
 final class ServeCommand extends SimSubcommand {
     @Parameters(

@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "shrink",
+        header = "Reduces a failing run to a small one.",
         description =
                 "Finds a small run that violates the same property, and prints what led to the violation. The output file"
                         + " always has the smallest run found. Exit status 0, or 2 if the input is wrong or violates nothing.")

@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "summary",
+        header = "Prints the statistics of a sweep.",
         description =
                 "Summarises the runs of a sweep for each point of its grid: means with 95 %% intervals, medians, high"
                         + " percentiles; as CSV unless told otherwise.")

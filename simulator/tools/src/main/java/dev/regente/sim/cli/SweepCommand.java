@@ -23,6 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "sweep",
+        header = "Runs a scenario with many settings and seeds.",
         description =
                 "Runs a scenario many times, over a grid of settings and a range of seeds, on all cores. Stopped or"
                         + " killed, it goes on where it was when started again; with more seeds it runs only the new ones. Exit status 0 if all held, 1 if not, 2 if the"

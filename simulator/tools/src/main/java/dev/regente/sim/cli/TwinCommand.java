@@ -14,6 +14,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "twin",
+        header = "Checks that a scenario is deterministic.",
         description =
                 "Checks that a scenario comes out the same: run twice, with up to half of the events handled twice, in a hostile JVM, and"
                         + " by the kernels' byte code. Names the first event that differs. Exit status 0 if all is the same, 1 if"

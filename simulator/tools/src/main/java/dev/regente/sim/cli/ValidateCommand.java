@@ -25,6 +25,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "validate",
+        header = "Checks runs against a TLA+ model.",
         description = "Has TLC check that runs are behaviours of a TLA+ model (trace validation). Exit status 0 if all"
                 + " are, 1 if one is rejected or violates a property, 2 if the input is wrong, a run has a fault"
                 + " that the model lacks, or no run needs a step of the model.")

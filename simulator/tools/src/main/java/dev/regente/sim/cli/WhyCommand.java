@@ -16,6 +16,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "why",
+        header = "Finds the event that made a failure likely.",
         description =
                 "Shows how the probability of failure grew during the run, and names the event at which it rose most."
                         + " Exit status 0, or 2 if the input is wrong or nothing is broken in the run.")

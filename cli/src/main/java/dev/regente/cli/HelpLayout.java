@@ -1,0 +1,53 @@
+package dev.regente.cli;
+
+import java.util.Map;
+import picocli.CommandLine;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
+import picocli.CommandLine.Model.UsageMessageSpec;
+
+/** Lays out the text of {@code --help}: wraps sentences, but never an example, so that it can be pasted. */
+final class HelpLayout {
+    private HelpLayout() {}
+
+    /** Applies to the command and all its subcommands. */
+    static void apply(CommandLine line) {
+        Map<String, IHelpSectionRenderer> sections = line.getHelpSectionMap();
+        // a header is the command's one line in the list of its parent; its own help has the description instead
+        sections.put(UsageMessageSpec.SECTION_KEY_HEADER, help -> "");
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_DESCRIPTION,
+                help -> render(help, help.commandSpec().usageMessage().description()));
+        sections.put(
+                UsageMessageSpec.SECTION_KEY_FOOTER,
+                help -> render(help, help.commandSpec().usageMessage().footer()));
+        line.getSubcommands().values().forEach(HelpLayout::apply);
+    }
+
+    private static String render(Help help, String[] lines) {
+        StringBuilder text = new StringBuilder();
+        String sentence = "";
+        for (String line : lines) {
+            boolean isExample = line.startsWith(" ") || (line.contains("regente ") && line.contains(" --"));
+            if (isExample || line.isEmpty()) {
+                wrap(help, sentence, text);
+                sentence = "";
+                text.append(line.replace("%n", System.lineSeparator()).replace("%%", "%")).append(System.lineSeparator());
+            } else if (line.endsWith(".") || line.endsWith(":")) {
+                wrap(help, sentence + line, text);
+                sentence = "";
+            } else {
+                sentence += line + " ";
+            }
+        }
+        wrap(help, sentence, text);
+        return text.toString();
+    }
+
+    private static void wrap(Help help, String sentence, StringBuilder text) {
+        if (!sentence.isEmpty()) {
+            int width = help.commandSpec().usageMessage().width();
+            Help.join(help.ansi(), width, false, new String[] {sentence.strip()}, text);
+        }
+    }
+}
