@@ -24,7 +24,7 @@ final class AtmDemo {
         LocalCluster cluster = lesson.cluster();
         lesson.showStep("demo.start");
         int old = cluster.coordinator();
-        lesson.show(lesson.text("demo.node", old));
+        lesson.show("lesson.coordinator", old);
         try (ClusterClient client = lesson.client();
                 LineConnection paused = lesson.connect(old);
                 LineConnection control = lesson.connect(old)) {
@@ -36,32 +36,34 @@ final class AtmDemo {
             boolean looked = lesson.awaitLine(lesson.text("log.frozen"));
             if (stops) {
                 cluster.processes().pause(old);
-                lesson.show(lesson.text("demo.paused", old));
+                lesson.show("demo.paused", old);
             }
             lesson.showStep("demo.election");
             boolean elected = lesson.awaitLine("n[^" + old + "] " + lesson.text("log.elected", ""));
             client.login("LOGIN", ACCOUNT, PASSWORD);
             Line second = client.call("SAQUE", "saque-2", "950,00");
-            lesson.show(second);
+            lesson.showReply(second, second.isOk(), "demo.withdrawn");
             lesson.showStep("demo.resume", old);
             if (stops) {
                 cluster.processes().resume(old);
-                lesson.show(lesson.text("demo.resumed", old));
+                lesson.show("demo.resumed", old);
             }
             control.call("CONGELAR", "0");
             Line late = paused.receive();
-            lesson.show(lesson.text("demo.reply", old, late));
             boolean refused = lesson.awaitLine(lesson.text("log.refused", ""));
+            lesson.showReply(late, refused && !late.isOk(), "demo.refused", old);
             lesson.showStep("demo.repeat");
             Line repeated = client.call("SAQUE", "saque-1", "100,00");
-            lesson.show(repeated);
+            boolean isDeclined = repeated.isError("403") || repeated.isError("402");
+            lesson.showReply(repeated, isDeclined, "demo.declined");
             Line balance = client.call("SALDO");
-            lesson.show(lesson.text("demo.balance", balance));
+            lesson.showReply(balance, balance.isOk(), "demo.balance", balance.text(1, ""));
+            lesson.showStep("lesson.checks");
             lesson.check("demo.check.login", login.isOk());
             lesson.check("demo.check.paused", looked);
             lesson.check("demo.check.served", elected && second.isOk());
             lesson.check("demo.check.refused", refused && !late.isOk());
-            lesson.check("demo.check.repeated", repeated.isError("403") || repeated.isError("402"));
+            lesson.check("demo.check.repeated", isDeclined);
             lesson.check("demo.check.balance", balance.equals(Line.ok("50,00")));
         }
     }

@@ -21,20 +21,21 @@ final class ClinicDemo {
             Line specialty = client.call("LISTA").lines(1).get(0);
             Line wish = Line.of("AGEND", CPF, "Ana", specialty.text(0), specialty.text(2), specialty.text(1), "id-1");
             Line booked = client.call(wish);
-            lesson.show(booked);
+            showAppointment(lesson, booked, "OK-300", "demo.booked");
             Line password = client.call("SENHA", CPF, PASSWORD);
             if (!password.isOk()
                     && client.call(wish).isOk()) { // another node is active now: book again on its connection
                 password = client.call("SENHA", CPF, PASSWORD);
             }
-            lesson.show(password);
+            lesson.showReply(password, password.isOk(), "demo.password");
             int first = cluster.coordinator();
             lesson.showStep("demo.kill");
             lesson.kill(first);
             int second = cluster.coordinator();
             client.login("LOGIN", CPF, PASSWORD);
             Line found = client.call("BUSCA", CPF);
-            lesson.show(found);
+            lesson.show("lesson.coordinator", second);
+            showAppointment(lesson, found, "OK-302", "demo.found");
             lesson.showStep("demo.minority");
             lesson.kill(second);
             int last = 6 - first - second;
@@ -43,13 +44,15 @@ final class ClinicDemo {
                     // until the node notices that the others are gone
                 }
                 Line degraded = alone.call("BUSCA", CPF);
-                lesson.show(degraded);
+                showAppointment(lesson, degraded, "OK-302", "demo.read-only");
                 Line cancel = alone.call("CANCEL", CPF);
-                lesson.show(cancel);
+                lesson.showReply(cancel, cancel.isError("503"), "demo.not-cancelled");
                 lesson.showStep("demo.return");
                 cluster.start(first);
+                lesson.show("demo.started", first);
                 Line cancelled = client.call("CANCEL", CPF);
-                lesson.show(cancelled);
+                showAppointment(lesson, cancelled, "OK-301", "demo.cancelled");
+                lesson.showStep("lesson.checks");
                 lesson.check("demo.check.booked", booked.verb().equals("OK-300"));
                 lesson.check("demo.check.known", found.slice(1, 8).equals(booked.from(1)));
                 lesson.check("demo.check.read", degraded.slice(1, 8).equals(booked.from(1)) && degraded.size() == 9);
@@ -57,5 +60,10 @@ final class ClinicDemo {
                 lesson.check("demo.check.cancelled", cancelled.verb().equals("OK-301"));
             }
         }
+    }
+
+    /** Prints a sentence with the date and time of the appointment in a reply. */
+    private static void showAppointment(Lesson lesson, Line reply, String expectedVerb, String sentence) {
+        lesson.showReply(reply, reply.verb().equals(expectedVerb), sentence, reply.text(5, ""), reply.text(7, ""));
     }
 }

@@ -18,31 +18,46 @@ final class MailDemo {
             client.call("CADASTRO", "Ana Primeira", "ana", PASSWORD);
             client.call("CADASTRO", "Bia Segunda", "bia", PASSWORD);
             client.login("LOGIN", "ana", PASSWORD);
-            lesson.show(client.call("ENVIAR", "m1", "bia", "Um", "Corpo um"));
-            lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
+            send(lesson, client, 1, "demo.sent");
+            send(lesson, client, 2, "demo.sent");
             lesson.showStep("demo.kill");
             client.login("LOGIN", "bia", PASSWORD);
             Line first = client.call("RECEBER");
-            lesson.show(first);
+            showMails(lesson, first);
             int old = lesson.cluster().coordinator();
             lesson.kill(old);
             lesson.showStep("demo.redeliver");
             Line second = client.call("RECEBER");
-            lesson.show(second);
+            lesson.show("lesson.coordinator", lesson.cluster().coordinator());
+            showMails(lesson, second);
             Line confirmed = client.call(
                     "CONFIRMAR",
                     second.lines(2).stream().map(mail -> mail.text(0)).toList());
-            lesson.show(confirmed);
+            lesson.showReply(confirmed, confirmed.isOk(), "demo.confirmed", confirmed.text(1, ""));
             Line after = client.call("RECEBER");
-            lesson.show(after);
+            lesson.showReply(after, after.equals(Line.ok("0")), "demo.empty");
             lesson.showStep("demo.repeat");
             client.login("LOGIN", "ana", PASSWORD);
-            lesson.show(client.call("ENVIAR", "m2", "bia", "Dois", "Corpo dois"));
+            send(lesson, client, 2, "demo.sent-again");
             List<Line> sent = client.call("ENVIADOS").lines(1);
+            lesson.show("demo.sent-count", sent.size());
+            lesson.showStep("lesson.checks");
             lesson.check("demo.check.same", first.size() == 4 && first.equals(second));
             lesson.check("demo.check.confirmed", confirmed.equals(Line.ok("2")) && after.equals(Line.ok("0")));
             lesson.check("demo.check.once", sent.size() == 2);
             lesson.check("demo.check.other", lesson.cluster().coordinator() != old);
         }
+    }
+
+    private static void send(Lesson lesson, ClusterClient client, int number, String sentence) throws IOException {
+        String subject = lesson.text("demo.subject." + number);
+        Line reply = client.call("ENVIAR", "m" + number, "bia", subject, lesson.text("demo.body"));
+        lesson.showReply(reply, reply.isOk(), sentence, subject);
+    }
+
+    private static void showMails(Lesson lesson, Line reply) {
+        List<Line> mails = reply.isOk() ? reply.lines(2) : List.of();
+        List<String> subjects = mails.stream().map(mail -> '"' + mail.text(2) + '"').toList();
+        lesson.showReply(reply, reply.isOk(), "demo.received", mails.size(), String.join(", ", subjects));
     }
 }

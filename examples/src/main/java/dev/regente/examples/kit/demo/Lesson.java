@@ -1,5 +1,6 @@
 package dev.regente.examples.kit.demo;
 
+import dev.regente.examples.kit.Line;
 import dev.regente.examples.kit.Messages;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
@@ -23,25 +24,32 @@ public final class Lesson implements AutoCloseable {
     private final Messages texts;
     private final LocalCluster cluster;
     private final List<String> lines = new ArrayList<>();
+    private final boolean showsProtocol;
     private boolean allPassed = true;
 
-    /** Starts the cluster, with all its files in a directory that {@link #close} deletes. */
+    /** Starts the cluster, with all its files in a directory that {@link #close} deletes.
+     *
+     * @param showsProtocol whether to print the replies as they were sent, and the logs of the nodes
+     */
     Lesson(
             Class<?> command,
             Path directory,
             int port,
             IntFunction<List<String>> options,
             PrintStream out,
-            Messages texts)
+            Messages texts,
+            boolean showsProtocol)
             throws IOException {
         this.out = out;
         this.texts = texts;
+        this.showsProtocol = showsProtocol;
         this.cluster = new LocalCluster(command, directory, NODES, port, options, this::addLine, texts);
     }
 
     private synchronized void addLine(String line) {
         lines.add(line);
-        if (!line.matches(".* cliente? .*")) { // connections of clients are not part of the lesson
+        // connections of clients are not part of the lesson
+        if (showsProtocol && !line.matches(".* cliente? .*")) {
             out.println("    " + line);
         }
         notifyAll();
@@ -71,20 +79,35 @@ public final class Lesson implements AutoCloseable {
         out.println("== " + text(name, values));
     }
 
-    /** Prints a result. */
-    public synchronized void show(Object text) {
-        out.println("   " + text);
+    /** Prints the sentence of this name below the heading of its step. */
+    public synchronized void show(String name, Object... values) {
+        out.println("   " + text(name, values));
+    }
+
+    /** Prints the sentence of this name if a reply is the expected one, and else the reply itself. */
+    public synchronized void showReply(Line reply, boolean isExpected, String name, Object... values) {
+        if (!isExpected) {
+            show("lesson.unexpected", reply);
+            return;
+        }
+        show(name, values);
+        if (showsProtocol) {
+            out.println("     <- " + reply);
+        }
     }
 
     /** Prints whether the check with the sentence of this name passed. */
     public synchronized void check(String name, boolean passed) {
-        show((passed ? "[ok]" : text("lesson.failed")) + " " + text(name));
+        out.println("   " + (passed ? "[ok]" : text("lesson.failed")) + " " + text(name));
         allPassed &= passed;
     }
 
     /** Prints and returns whether all checks passed. */
     synchronized boolean showConclusion() {
         showStep(allPassed ? "lesson.held" : "lesson.broken");
+        if (!showsProtocol) {
+            show("lesson.protocol");
+        }
         return allPassed;
     }
 
@@ -109,7 +132,7 @@ public final class Lesson implements AutoCloseable {
     /** Kills a node. */
     public void kill(int node) {
         cluster.processes().kill(node);
-        show(text("lesson.killed", node));
+        show("lesson.killed", node);
     }
 
     @Override

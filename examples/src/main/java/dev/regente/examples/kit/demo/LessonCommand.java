@@ -1,5 +1,8 @@
 package dev.regente.examples.kit.demo;
 
+import picocli.CommandLine.Option;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -14,9 +17,22 @@ public final class LessonCommand implements Callable<Integer> {
     @Spec
     private CommandSpec spec;
 
+    @Option(names = "--protocol", description = "Also show the raw replies and the logs of the nodes.")
+    private boolean showsProtocol;
+
+    @Option(names = "--lang", paramLabel = "pt|en", description = "Language of the output; by default the system's.")
+    private String language;
+
     @Override
     public Integer call() {
         Object server = spec.parent().subcommands().get("server").getCommand();
-        return CommandRunner.run(server.getClass(), "--demo");
+        List<String> options = new ArrayList<>(List.of("--demo"));
+        if (showsProtocol) {
+            options.add("--protocol");
+        }
+        if (language != null) {
+            options.add("--lang=" + language);
+        }
+        return CommandRunner.run(server.getClass(), options.toArray(String[]::new));
     }
 }

@@ -64,6 +64,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             "--data",
             "--trace",
             "--demo",
+            "--protocol",
             "--demo-data",
             "--may-freeze",
             "--with-parent",
@@ -157,6 +158,9 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(names = "--demo", description = "Run a walk-through on three processes, and exit.")
     private boolean demo;
 
+    @Option(names = "--protocol", description = "With --demo: also show the raw replies and the logs of the nodes.")
+    private boolean showsProtocol;
+
     @Option(
             names = "--lang",
             paramLabel = "pt|en",
@@ -213,6 +217,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         require(language == null || language.matches("pt|en"), "--lang is pt or en");
         String usual = demo ? Locale.getDefault().getLanguage() : "pt";
         texts = new Messages(language == null ? usual : language, getClass());
+        require(demo || !showsProtocol, "--protocol works only with --demo");
         if (demo) {
             require(id == null && peers == null, "--demo starts all nodes itself: without --id and --peers");
             require(nodes == null || nodes == Lesson.NODES, "the lesson of --demo is for " + Lesson.NODES + " nodes");
@@ -251,7 +256,7 @@ public abstract class ServerCommand implements Callable<Integer> {
         Path shared = Files.createTempDirectory("regente-" + service);
         int first = port == null ? LocalCluster.freePort(Lesson.NODES) : port;
         mayFreeze = true;
-        try (Lesson lesson = new Lesson(getClass(), shared, first, node -> optionsOf(node, shared), console(), texts)) {
+        try (Lesson lesson = new Lesson(getClass(), shared, first, node -> optionsOf(node, shared), console(), texts, showsProtocol)) {
             lesson.cluster().awaitCoordinatorKnown();
             runLesson(lesson);
             return lesson.showConclusion() ? 0 : 1;
