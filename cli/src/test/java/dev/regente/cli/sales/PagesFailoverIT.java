@@ -1,5 +1,6 @@
 package dev.regente.cli.sales;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -85,6 +86,14 @@ class PagesFailoverIT extends PagesFixture {
         browser.click("#all");
         page.awaitSampleTotals();
         assertThat(browser.text("#work-error")).isEmpty();
+
+        browser.click("#import summary");
+        browser.await("document.getElementById('import-file') !== null");
+        String sale = "Loja;Vendedor;Data;Valor\nmartins-1;45678901234;13/03/2024;12,50\n";
+        browser.find("#import-file").sendKeys(Files.writeString(directory.resolve("day.csv"), sale).toString());
+        browser.awaitText("#import .found", "1 venda", "12,50");
+        browser.click("#nav a[href='/cluster']");
+        browser.awaitText("#coordinator", "O nó 2 coordena");
 
         cluster.processes().start(3);
         assertThat(browser.consoleErrors()).isEmpty();

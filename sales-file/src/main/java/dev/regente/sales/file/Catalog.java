@@ -59,6 +59,11 @@ public final class Catalog {
         return id.matches("0+\\d+") ? id.replaceFirst("^0+(?=\\d)", "") : id;
     }
 
+    /** Returns the id of the store if there is exactly one. */
+    Optional<String> onlyStore() {
+        return stores.size() == 1 ? stores.keySet().stream().findFirst() : Optional.empty();
+    }
+
     /** Returns the id of a store; empty if it is unknown, and an empty text if several stores have this name. */
     Optional<String> findStore(String written) {
         return acceptsAll || stores.containsKey(written)

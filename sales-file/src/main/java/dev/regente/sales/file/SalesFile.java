@@ -153,6 +153,10 @@ public final class SalesFile {
             return new Hints(sheet, encoding, order, store, seller, zone, renamed, given);
         }
 
+        Hints withStore(String id) {
+            return new Hints(sheet, encoding, order, id, seller, zone, renamed, answers);
+        }
+
         /** Returns these hints without the column of this heading. */
         public Hints ignoring(String heading) {
             Map<String, String> names = new HashMap<>(renamed);
@@ -190,7 +194,7 @@ public final class SalesFile {
     }
 
     /**
-     * Opens a file and detects its headings.
+     * Opens a file and detects its headings. A shop with one store needs no column for it.
      *
      * @throws UnusableFile if the file has no sales
      */
@@ -203,6 +207,9 @@ public final class SalesFile {
         try {
             return openTable(content, hints, catalog);
         } catch (UnusableFile e) {
+            if (e.reason().equals("file-header") && hints.store() == null && catalog.onlyStore().isPresent()) {
+                return open(content, hints.withStore(catalog.onlyStore().get()), catalog);
+            }
             throw e.reason().equals("file-header")
                     ? e.withDoubts(new AnswerTrials(content, hints, catalog).amountAmong(e.headings()))
                     : e;

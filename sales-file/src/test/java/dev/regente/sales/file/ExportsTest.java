@@ -1,5 +1,9 @@
 package dev.regente.sales.file;
 
+import java.time.LocalDate;
+import java.time.Duration;
+import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.FileContent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -100,6 +104,18 @@ class ExportsTest {
                 .isInstanceOfSatisfying(
                         UnusableFile.class,
                         e -> assertThat(sums(e.doubts().get(0).choices())).containsExactly("Total × Qtd 2 31.00"));
+    }
+
+    @Test
+    void onlyShopWithOneStoreNeedsNoColumnForIt() throws Exception {
+        FileContent content = FileContent.of(file("Produto;Valor/Pão;4,00"), Limits.ofUpload(Duration.ofMinutes(5)));
+        Catalog one = Catalog.of(List.of(new Place("sul", "Praça Sul")), List.of());
+
+        FileSummary summary = SalesFile.open(content, SalesFile.Hints.NONE, one)
+                .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
+
+        assertThat(summary.stores()).containsOnlyKeys("sul");
+        assertThatThrownBy(() -> SalesFile.open(content, SalesFile.Hints.NONE, Upload.STORES)).hasMessageContaining("file-header");
     }
 
     @Test

@@ -3,7 +3,7 @@
 import { needs, openDialog } from './dialog.js';
 import { byId, make, show } from './dom.js';
 import { failed, session } from './login.js';
-import { chains, stores } from './names.js';
+import { areNamesLoaded, chains, sellers, stores } from './names.js';
 import { ask } from './nodes.js';
 import { say } from './words.js';
 
@@ -85,17 +85,28 @@ function addStore() {
   // each name keeps its id, so that a repeat after a lost answer adds no second store
   const ids = new Map();
   const idFor = (name) => ids.get(name) ?? ids.set(name, storeId(name)).get(name);
+  const hasChains = chains.length > 0;
+  async function addChain(name) {
+    await post('/api/chains', { id: idFor(name), name });
+    return idFor(name);
+  }
   openDialog({
     title: say('add.store.title'),
     fields: [
       { id: 'new-store', name: 'name', label: say('accounts.name'), maxlength: 100, autocomplete: 'off' },
       { id: 'new-cnpj', name: 'cnpj', label: 'CNPJ', maxlength: 18, autocomplete: 'off' },
-      { id: 'new-chain', label: say('chain'), options: chains.map((chain) => [chain.id, chain.name]) },
+      hasChains
+        ? { id: 'new-chain', label: say('chain'), options: chains.map((chain) => [chain.id, chain.name]) }
+        : { id: 'new-chain', label: say('add.chain'), maxlength: 100, autocomplete: 'off' },
     ],
     confirm: say('add.confirm'),
     keep: say('add.keep'),
-    check: needsAll('new-store', 'new-cnpj', 'new-chain'),
-    send: (values) => post('/api/stores', { id: idFor(values['new-store']), name: values['new-store'], cnpj: values['new-cnpj'], chain: values['new-chain'] }),
+    check: needsAll('new-store', 'new-cnpj'),
+    async send(values) {
+      const name = values['new-store'];
+      const chain = hasChains ? values['new-chain'] : await addChain(values['new-chain'] || name);
+      await post('/api/stores', { id: idFor(name), name, cnpj: values['new-cnpj'], chain });
+    },
     done: changed,
   });
 }
@@ -107,6 +118,17 @@ export function paintAccounts() {
     make('td', {}, user.cpf),
     make('td', {}, say('role.' + user.role)),
     make('td', {}, ...(user.closed ? [say('close.closed'), ' ', openButton(user)] : [closeButton(user)])))));
+}
+
+/** Shows the stores, and leads a new shop to its first store and its first seller. */
+export function paintStores() {
+  const chainName = (id) => chains.find((chain) => chain.id === id)?.name ?? id;
+  show(byId('store-list'), ...stores.map((store) => make('tr', {},
+    ...[store.name, chainName(store.chain), store.cnpj, store.id].map((text) => make('td', {}, text)))));
+  const hasStore = stores.length > 0;
+  byId('first-steps').hidden = !areNamesLoaded || (hasStore && sellers.length > 0);
+  byId('first-text').textContent = hasStore ? say('first.seller', location.origin + '/sell') : say('first.store');
+  byId('first-step').textContent = say(hasStore ? 'add.account' : 'add.store');
 }
 
 async function loadAccounts() {
@@ -129,4 +151,5 @@ export function startAccounts(added) {
   });
   byId('add-account').addEventListener('click', addAccount);
   byId('add-store').addEventListener('click', addStore);
+  byId('first-step').addEventListener('click', () => (stores.length > 0 ? addAccount() : addStore()));
 }

@@ -356,7 +356,6 @@ function paint() {
 
 /** Shows the import in an empty element of a page, after a login. */
 export async function open(element) {
-  if (!document.querySelector('link[href="/web/import.css"]')) document.head.append(make('link', { rel: 'stylesheet', href: '/web/import.css' }));
   const first = place === null;
   place = element;
   file = null;

@@ -39,24 +39,16 @@ function follow() {
   stopListening = mine?.role === 'manager' ? listen(mine.token, onEvent) : poll(onEvent);
 }
 
-/** The sections with a module of their own, which is loaded when somebody opens the section. */
-const sections = () => [...document.querySelectorAll('details[data-module]')];
-
-async function openSection({ target: section }) {
+/** Fills the section of the import when somebody opens it. */
+function openImport({ target: section }) {
   const place = section.lastElementChild;
-  if (!section.open || place.hasChildNodes()) return;
-  const module = await import(section.dataset.module).catch(() => null);
-  if (!present || place.hasChildNodes()) return;
-  if (module) module.open(place);
-  else place.append(make('p', { class: 'error' }, say('section.offline')));
+  if (present && section.open && !place.hasChildNodes()) page.openImport(place);
 }
 
 function endSession(why) {
   for (const dialog of document.querySelectorAll('dialog')) dialog.close();
-  for (const section of sections()) {
-    section.open = false;
-    section.lastElementChild.replaceChildren();
-  }
+  byId('import').open = false;
+  byId('import').lastElementChild.replaceChildren();
   present = null;
   tab.remove(KEY);
   byId('work').hidden = true;
@@ -134,7 +126,7 @@ export function begin(own) {
   byId('main').prepend(form());
   applyWords(byId('login'));
   byId('logout').addEventListener('click', logOut);
-  for (const section of sections()) section.addEventListener('toggle', openSection);
+  byId('import').addEventListener('toggle', openImport);
   const stored = tab.get(KEY);
   present = stored?.role in PAGES ? stored : null;
   if (present) enter();

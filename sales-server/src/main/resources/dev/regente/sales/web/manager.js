@@ -1,11 +1,12 @@
 // The manager's page: totals of a period, rankings, the latest sales, export, accounts and stores.
 
 import './manager-words.js';
-import { paintAccounts, startAccounts } from './accounts.js';
+import { paintAccounts, paintStores, startAccounts } from './accounts.js';
 import { loadBreakdowns, paintBreakdowns } from './breakdowns.js';
 import { byId, make } from './dom.js';
 import { fillChoices, followCalendar, namedPeriod, period, periodError, periodName, place, placeName, query, rememberFilters, startFilters } from './filters.js';
 import { start } from './frame.js';
+import { open as openImport } from './import.js';
 import { loadSales, paintSales, showFirstPage, showMore, startSales } from './latest-sales.js';
 import { begin, failed, session } from './login.js';
 import { hasKnownNames, loadNames, stores } from './names.js';
@@ -43,6 +44,7 @@ const report = (error) => failed(error, (text) => {
 async function loadNamesAgain() {
   await loadNames();
   fillChoices();
+  paintStores();
 }
 
 async function load() {
@@ -137,6 +139,7 @@ byId('more').addEventListener('click', () => {
 // after an import was taken back, there is no event for each of its sales
 document.addEventListener('sales-changed', reloadSoon);
 begin({
+  openImport,
   role: 'manager',
   enter: reload,
   leave() {
@@ -156,6 +159,7 @@ onLanguage(() => {
   if (!session()) return;
   fillChoices();
   paintAccounts();
+  paintStores();
   paintFilterNames();
   paintReports();
   paintBreakdowns();

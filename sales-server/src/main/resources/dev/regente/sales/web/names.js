@@ -5,6 +5,7 @@ import { get } from './login.js';
 export let stores = [];
 export let chains = [];
 export let sellers = [];
+export let areNamesLoaded = false;
 
 export async function loadNames() {
   [stores, chains, sellers] = await Promise.all([
@@ -12,6 +13,7 @@ export async function loadNames() {
     get('/api/chains').then((answer) => answer.chains),
     get('/api/users?role=seller').then((answer) => answer.users),
   ]);
+  areNamesLoaded = true;
 }
 
 /** Whether the stores and sellers of these sales are known: new ones may have been added since. */

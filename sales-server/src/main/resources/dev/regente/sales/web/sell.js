@@ -3,6 +3,7 @@
 import './sell-words.js';
 import { byId, make, show } from './dom.js';
 import { start } from './frame.js';
+import { open as openImport } from './import.js';
 import { begin, failed, get, session } from './login.js';
 import { learnNodes } from './nodes.js';
 import { discard, isFragile, keep, startSending, waiting, waitingOfOthers } from './outbox.js';
@@ -161,6 +162,7 @@ startForm(record);
 startOwnSales(record);
 byId('undo').addEventListener('click', undo);
 begin({
+  openImport,
   role: 'seller',
   enter,
   leave,

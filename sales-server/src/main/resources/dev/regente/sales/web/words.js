@@ -16,7 +16,6 @@ const WORDS = {
   'login.fill': ['Type the 11 digits of the CPF, and the password.', 'Digite os 11 dígitos do CPF e a senha.'],
   'logout': ['Log out', 'Sair'],
   'import.title': ['Import a file', 'Importar um arquivo'],
-  'section.offline': ['This needs a connection. Load the page again when it is back.', 'Isto precisa de conexão. Carregue a página de novo quando ela voltar.'],
   'store': ['Store', 'Loja'],
   'sales.date': ['Day', 'Dia'],
   'sales.more': ['More', 'Mais'],
