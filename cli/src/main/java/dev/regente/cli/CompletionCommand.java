@@ -12,8 +12,10 @@ import picocli.CommandLine.Spec;
         name = "completion",
         mixinStandardHelpOptions = true,
         description = {
-            "Prints completions for bash, and for zsh after \"autoload -U bashcompinit; bashcompinit\":",
-            "  source <(regente completion)"
+            "Prints completions for bash and zsh. To use them, run:",
+            "  source <(regente completion)",
+            "In zsh, first run:",
+            "  autoload -U bashcompinit; bashcompinit"
         })
 final class CompletionCommand implements Runnable {
     @Spec

@@ -32,7 +32,8 @@ final class HelpLayout {
             if (isExample || line.isEmpty()) {
                 wrap(help, sentence, text);
                 sentence = "";
-                text.append(line.replace("%n", System.lineSeparator()).replace("%%", "%")).append(System.lineSeparator());
+                text.append(line.replace("%n", System.lineSeparator()).replace("%%", "%"))
+                        .append(System.lineSeparator());
             } else if (line.endsWith(".") || line.endsWith(":")) {
                 wrap(help, sentence + line, text);
                 sentence = "";

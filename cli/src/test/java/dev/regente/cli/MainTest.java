@@ -118,12 +118,14 @@ class MainTest {
 
     @Test
     void helpListsEachCommandInOneLineAndBreaksNoExample() {
-        Main.COMMANDS.forEach(command -> assertReadableHelp(Main.commandLine(Main.instance(command), "regente " + command.name())));
+        Main.COMMANDS.forEach(
+                command -> assertReadableHelp(Main.commandLine(Main.instance(command), "regente " + command.name())));
     }
 
     private static void assertReadableHelp(CommandLine command) {
         String name = command.getCommandSpec().qualifiedName();
-        CommandLine.Help help = new CommandLine.Help(command.getCommandSpec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
+        CommandLine.Help help = new CommandLine.Help(
+                command.getCommandSpec(), CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF));
         assertThat(help.commandList().lines()).as(name).allMatch(line -> line.matches("  \\S.*\\."));
         String text = command.getUsageMessage(CommandLine.Help.Ansi.OFF);
         for (String line : command.getCommandSpec().usageMessage().footer()) {

@@ -31,6 +31,7 @@ import picocli.CommandLine.Option;
 /** {@code regente bench volume}: measures the database of a sales server with many sales. */
 @picocli.CommandLine.Command(
         name = "volume",
+        header = "Measures a node that holds many sales.",
         description = "Fills one node's state with many sales, and measures opening, the managers' queries and a copy.",
         sortOptions = false)
 public final class VolumeBench extends Measurement {

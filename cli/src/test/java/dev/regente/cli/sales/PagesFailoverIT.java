@@ -1,6 +1,5 @@
 package dev.regente.cli.sales;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +8,7 @@ import dev.regente.sales.client.model.SalesQuery;
 import dev.regente.sales.client.model.Trust;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -90,7 +90,8 @@ class PagesFailoverIT extends PagesFixture {
         browser.click("#import summary");
         browser.await("document.getElementById('import-file') !== null");
         String sale = "Loja;Vendedor;Data;Valor\nmartins-1;45678901234;13/03/2024;12,50\n";
-        browser.find("#import-file").sendKeys(Files.writeString(directory.resolve("day.csv"), sale).toString());
+        browser.find("#import-file")
+                .sendKeys(Files.writeString(directory.resolve("day.csv"), sale).toString());
         browser.awaitText("#import .found", "1 venda", "12,50");
         browser.click("#nav a[href='/cluster']");
         browser.awaitText("#coordinator", "O nó 2 coordena");

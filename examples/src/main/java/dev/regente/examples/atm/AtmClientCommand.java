@@ -9,8 +9,10 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 
 /** {@code regente atm client}: the menus of a customer. The server checks all rules. */
-@Command(name = "client",
-        header = "Runs the cash machine in a terminal.", description = "The cash machine at a terminal. It finds the active node from any node.")
+@Command(
+        name = "client",
+        header = "Runs the cash machine in a terminal.",
+        description = "The cash machine at a terminal. It finds the active node from any node.")
 public final class AtmClientCommand extends ClientCommand {
 
     @Override

@@ -57,7 +57,8 @@ final class MailDemo {
 
     private static void showMails(Lesson lesson, Line reply) {
         List<Line> mails = reply.isOk() ? reply.lines(2) : List.of();
-        List<String> subjects = mails.stream().map(mail -> '"' + mail.text(2) + '"').toList();
+        List<String> subjects =
+                mails.stream().map(mail -> '"' + mail.text(2) + '"').toList();
         lesson.showReply(reply, reply.isOk(), "demo.received", mails.size(), String.join(", ", subjects));
     }
 }

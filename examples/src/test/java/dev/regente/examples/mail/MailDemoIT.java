@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Test;
 class MailDemoIT {
     @Test
     void demonstrationSucceeds() {
-        assertThat(CommandRunner.run(new MailServerCommand(), "--demo", "--protocol", "--lang", "en", "--password-cost", "4"))
+        assertThat(CommandRunner.run(
+                        new MailServerCommand(), "--demo", "--protocol", "--lang", "en", "--password-cost", "4"))
                 .isZero();
     }
 }

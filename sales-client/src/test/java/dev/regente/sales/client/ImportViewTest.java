@@ -19,8 +19,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The messages about files that cannot be read. */
 class ImportViewTest {
-    private static final Catalog KNOWN =
-            Catalog.of(List.of(new Place("sul", "Praça Sul")), List.of(new Place("01234567890", "Zé")));
+    private static final Catalog KNOWN = Catalog.of(
+            List.of(new Place("sul", "Praça Sul"), new Place("norte", "Praça Norte")),
+            List.of(new Place("01234567890", "Zé")));
 
     @TempDir
     private Path directory;

@@ -207,7 +207,9 @@ public final class SalesFile {
         try {
             return openTable(content, hints, catalog);
         } catch (UnusableFile e) {
-            if (e.reason().equals("file-header") && hints.store() == null && catalog.onlyStore().isPresent()) {
+            if (e.reason().equals("file-header")
+                    && hints.store() == null
+                    && catalog.onlyStore().isPresent()) {
                 return open(content, hints.withStore(catalog.onlyStore().get()), catalog);
             }
             throw e.reason().equals("file-header")

@@ -1,17 +1,17 @@
 package dev.regente.sales.file;
 
-import java.time.LocalDate;
-import java.time.Duration;
-import dev.regente.sales.table.Limits;
-import dev.regente.sales.table.FileContent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.table.Answers;
 import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.Limits;
 import dev.regente.sales.table.UnusableFile;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +115,8 @@ class ExportsTest {
                 .check(() -> new FileSummary(LocalDate.of(2026, 3, 31), false, lines -> {}));
 
         assertThat(summary.stores()).containsOnlyKeys("sul");
-        assertThatThrownBy(() -> SalesFile.open(content, SalesFile.Hints.NONE, Upload.STORES)).hasMessageContaining("file-header");
+        assertThatThrownBy(() -> SalesFile.open(content, SalesFile.Hints.NONE, Upload.STORES))
+                .hasMessageContaining("file-header");
     }
 
     @Test

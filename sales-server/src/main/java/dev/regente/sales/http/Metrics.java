@@ -79,9 +79,9 @@ final class Metrics {
         gauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
         gauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
         gauge("regente.term", "The term of the known leader", () -> {
- ClusterStatus status = log.status();
- return status.leader().isPresent() ? status.term() : 0;
-});
+            ClusterStatus status = log.status();
+            return status.leader().isPresent() ? status.term() : 0;
+        });
         gauge("regente.log.index", "The last index of this node's log", () -> ownIndex(log.status()));
         gauge("regente.applied.index", "The last entry that this node's database contains", database::applied);
         gauge(

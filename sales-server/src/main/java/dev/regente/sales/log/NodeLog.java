@@ -1,6 +1,5 @@
 package dev.regente.sales.log;
 
-import java.util.concurrent.atomic.AtomicLong;
 import dev.regente.election.Attachment;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
@@ -25,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**

@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
         header = "Starts a new cluster from a backup.",
         description = {
             "Starts a new cluster from a backup. Run it once for each node, with the same file and an empty or new"
- + " data directory. Do not use it for one node of a running cluster."
+                    + " data directory. Do not use it for one node of a running cluster."
         },
         footer = {"", "Exit codes: 0 restored, 1 not restored, 2 the command line is wrong."})
 final class RestoreCommand extends StateCommand {

@@ -241,7 +241,7 @@ function controls() {
 }
 
 function columnsTable(columns, isOpen) {
-  const roles = [...(columns.some((column) => column.role === 'auto') ? ['auto'] : []), ...ROLES].map((role) => [role, say('role.' + role)]);
+  const roles = [...(columns.some((column) => column.role === 'auto') ? ['auto'] : []), ...ROLES].map((role) => [role, say('import.role.' + role)]);
   const row = ({ heading, label, role }, index) => make('tr', {}, make('th', { scope: 'row', id: 'import-heading-' + index }, heading), make('td', {},
     make('select', { 'aria-labelledby': 'import-heading-' + index, disabled: busy, onchange: (event) => setRole(label, event.target.value) },
       ...roles.map(([key, text]) => make('option', { value: key, selected: key === role }, text)))));

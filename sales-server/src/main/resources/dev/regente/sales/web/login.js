@@ -119,7 +119,7 @@ function form() {
  * Shows the page's work to a person with its role, who may have to log in first; sends others to their own page.
  *
  * role: 'manager' or 'seller'. enter: called when somebody begins to use the page. leave: when the session has ended.
- * onEvent: gets the events of the cluster, and for managers the sales.
+ * onEvent: gets the events of the cluster, and for managers the sales. openImport: fills the element of the import.
  */
 export function begin(own) {
   page = own;

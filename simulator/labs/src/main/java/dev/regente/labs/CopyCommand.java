@@ -7,8 +7,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code lab copy}: copies a lab with its hidden tests, for a teacher who changes it. */
-@Command(name = "copy",
-        header = "Copies a lab with its hidden tests, for teachers.", description = "Copies a lab with its hidden tests, for teachers who want to change it.")
+@Command(
+        name = "copy",
+        header = "Copies a lab with its hidden tests, for teachers.",
+        description = "Copies a lab with its hidden tests, for teachers who want to change it.")
 final class CopyCommand extends LabCommand.Base {
     @Parameters(
             index = "0",

@@ -17,8 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lab gradescope}: writes the zip file of a Gradescope autograder, which contains this program and a lab. */
-@Command(name = "gradescope",
-        header = "Writes an autograder for Gradescope.", description = "Writes an autograder for Gradescope: a zip file with Regente and a lab.")
+@Command(
+        name = "gradescope",
+        header = "Writes an autograder for Gradescope.",
+        description = "Writes an autograder for Gradescope: a zip file with Regente and a lab.")
 final class GradescopeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",

@@ -20,8 +20,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lab new}: creates a project for a student, ready for an editor. */
-@Command(name = "new",
-        header = "Creates a project for a lab.", description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
+@Command(
+        name = "new",
+        header = "Creates a project for a lab.",
+        description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
 final class NewCommand extends LabCommand.Base {
     /** The scenario with which students search every order of events; not every lab has one. */
     static final String SEARCH = "search.yaml";

@@ -12,8 +12,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lab test}: tests and scores a student's project, or shows one run on a page. */
-@Command(name = "test",
-        header = "Tests your solution and shows its points.", description = "Tests a project that lab new made, and says what passed, with points.")
+@Command(
+        name = "test",
+        header = "Tests your solution and shows its points.",
+        description = "Tests a project that lab new made, and says what passed, with points.")
 final class TestCommand extends LabCommand.Base {
     @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "The project (here).")
     private Path project = Path.of(".");

@@ -1,21 +1,21 @@
 package dev.regente.election.testing;
 
-import java.util.function.BiConsumer;
-import java.util.function.Consumer;
-import java.util.Objects;
-import java.util.HashMap;
-import java.util.Map;
-import dev.regente.election.Service;
-import dev.regente.election.RevokeReason;
 import dev.regente.election.Election;
 import dev.regente.election.Lead;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
 import dev.regente.election.NotLeaderException;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.Service;
 import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * An election for tests, of node 1, which leads, follows and loses the leadership when the test says so. It opens no port, starts
@@ -111,7 +111,9 @@ public final class FakeElection implements LeaderElection {
         if (leader == SELF.number()) {
             throw new IllegalArgumentException("this node is node 1: use lead(token)");
         }
-        endLeadership(new Leadership(Optional.of(NodeId.of(leader)), leadership.term() + 1, false, false, Instant.now()), RevokeReason.SUPERSEDED);
+        endLeadership(
+                new Leadership(Optional.of(NodeId.of(leader)), leadership.term() + 1, false, false, Instant.now()),
+                RevokeReason.SUPERSEDED);
         return this;
     }
 

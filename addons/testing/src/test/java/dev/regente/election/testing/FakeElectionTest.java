@@ -1,12 +1,12 @@
 package dev.regente.election.testing;
 
-import dev.regente.election.Service;
-import dev.regente.election.RevokeReason;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Lead;
 import dev.regente.election.NotLeaderException;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.Service;
 import dev.regente.election.kernel.NodeId;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +23,13 @@ class FakeElectionTest {
                 .onElected(lead -> calls.add("elected " + lead.token()))
                 .onRevoked((lead, reason) -> calls.add(reason + " " + lead.token() + " " + lead.isValid()));
 
-        election.lead(8).follow(2).loseLeader().lead(10).loseLeader(RevokeReason.CLOSED).lead(11).loseLeadAfter(0);
+        election.lead(8)
+                .follow(2)
+                .loseLeader()
+                .lead(10)
+                .loseLeader(RevokeReason.CLOSED)
+                .lead(11)
+                .loseLeadAfter(0);
 
         assertThat(election.isLeader()).isFalse();
         assertThat(String.join(", ", calls))

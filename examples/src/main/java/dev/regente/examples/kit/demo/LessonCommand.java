@@ -1,11 +1,11 @@
 package dev.regente.examples.kit.demo;
 
-import picocli.CommandLine.Option;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The command {@code demo} of each example, which runs the lesson of the command {@code server} beside it. */

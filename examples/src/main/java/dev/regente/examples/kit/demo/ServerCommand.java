@@ -256,7 +256,8 @@ public abstract class ServerCommand implements Callable<Integer> {
         Path shared = Files.createTempDirectory("regente-" + service);
         int first = port == null ? LocalCluster.freePort(Lesson.NODES) : port;
         mayFreeze = true;
-        try (Lesson lesson = new Lesson(getClass(), shared, first, node -> optionsOf(node, shared), console(), texts, showsProtocol)) {
+        try (Lesson lesson = new Lesson(
+                getClass(), shared, first, node -> optionsOf(node, shared), console(), texts, showsProtocol)) {
             lesson.cluster().awaitCoordinatorKnown();
             runLesson(lesson);
             return lesson.showConclusion() ? 0 : 1;

@@ -99,7 +99,7 @@ public final class AccountCommands {
     /** Changes the password of the logged-in user. */
     @Command(
             name = "password",
-        header = "Change your password.",
+            header = "Change your password.",
             description = "Change your password; the old and the new one are typed or piped, one line each.")
     public static final class Password extends SalesAction.Change {
         @Mixin
@@ -118,7 +118,7 @@ public final class AccountCommands {
     /** Creates the user's own account as a seller; needs no login. */
     @Command(
             name = "register",
-        header = "Open your own account as a seller.",
+            header = "Open your own account as a seller.",
             description = "Open your own account as a seller; its password is typed or piped, never an argument.")
     public static final class Register extends SalesAction.Change {
         @Mixin
@@ -138,7 +138,7 @@ public final class AccountCommands {
     /** Creates an account for another user. */
     @Command(
             name = "add-user",
-        header = "Open an account (managers only).",
+            header = "Open an account (managers only).",
             description = "Open an account (managers only); its password is typed or piped, never an argument.")
     public static final class AddUser extends SalesAction.Change {
         @Mixin
@@ -162,7 +162,7 @@ public final class AccountCommands {
     /** Closes another user's account. */
     @Command(
             name = "close-user",
-        header = "Close an account (managers only).",
+            header = "Close an account (managers only).",
             description = "Close an account (managers only): its logins end at once, its sales stay.")
     public static final class CloseUser extends SalesAction.Change {
         @Mixin
@@ -180,7 +180,7 @@ public final class AccountCommands {
     /** Sets another user's password. */
     @Command(
             name = "reset-password",
-        header = "Set somebody else's password (managers only).",
+            header = "Set somebody else's password (managers only).",
             description = {
                 "Set somebody else's password (managers only); it is typed or piped, never an argument.",
                 "This also unlocks the account, or opens a closed one."

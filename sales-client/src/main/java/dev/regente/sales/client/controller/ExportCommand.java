@@ -17,8 +17,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Writes sales to a file that {@code import} reads. It fetches them page by page, so that a fail-over only delays it. */
-@Command(name = "export",
-        header = "Write sales to a CSV file or an Excel workbook.", description = "Write sales to a CSV file, or to an Excel workbook if its name ends in .xlsx.")
+@Command(
+        name = "export",
+        header = "Write sales to a CSV file or an Excel workbook.",
+        description = "Write sales to a CSV file, or to an Excel workbook if its name ends in .xlsx.")
 public final class ExportCommand extends SalesAction {
     private static final int PAGE = 500;
 

@@ -165,13 +165,18 @@ public final class QueryCommands {
                 node.put("trouble", view.trouble());
             }
             String text = new ReportView(texts()).status(views);
-            List<NodeStatus> answered = views.stream().filter(NodeStatus::answered).toList();
-            if (check && answered.stream().noneMatch(view -> view.cluster().path("serving").asBoolean())) {
+            List<NodeStatus> answered =
+                    views.stream().filter(NodeStatus::answered).toList();
+            if (check
+                    && answered.stream()
+                            .noneMatch(view -> view.cluster().path("serving").asBoolean())) {
                 if (!options().json()) {
                     printLine(out(), text);
                 }
                 throw SalesException.notDone(
-                        SalesException.Kind.NO_COORDINATOR, String.valueOf(answered.size()), String.valueOf(views.size()));
+                        SalesException.Kind.NO_COORDINATOR,
+                        String.valueOf(answered.size()),
+                        String.valueOf(views.size()));
             }
             print(object().set("nodes", nodes), text);
         }

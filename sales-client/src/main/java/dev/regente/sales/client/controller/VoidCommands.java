@@ -16,7 +16,7 @@ public final class VoidCommands {
     /** Voids a sale, or all sales of an import. */
     @Command(
             name = "void",
-        header = "Void a sale or a whole import (managers only).",
+            header = "Void a sale or a whole import (managers only).",
             description = "Void a sale, or a whole import (managers only). A person is shown the sale, and asked.")
     public static final class VoidSales extends SalesAction.Change {
         @ArgGroup(multiplicity = "1")
@@ -60,8 +60,10 @@ public final class VoidCommands {
     }
 
     /** Lists the imports that {@code void --import} can void. */
-    @Command(name = "imports",
-        header = "List the latest imports (managers only).", description = "List the latest imports (managers only); 'void --import' voids one.")
+    @Command(
+            name = "imports",
+            header = "List the latest imports (managers only).",
+            description = "List the latest imports (managers only); 'void --import' voids one.")
     public static final class Imports extends SalesAction {
         @Override
         protected void run() throws SalesException {

@@ -161,7 +161,9 @@ public record ReportView(Texts texts) {
                         view.address(),
                         self,
                         role,
-                        cluster.path("term").asLong() > 0 ? String.valueOf(cluster.path("term").asLong()) : texts.text("status.unknown"),
+                        cluster.path("term").asLong() > 0
+                                ? String.valueOf(cluster.path("term").asLong())
+                                : texts.text("status.unknown"),
                         leads ? serving : "")
                 + health(cluster, self);
     }

@@ -27,8 +27,10 @@ public final class YamlTree {
     private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.%()/> -]*");
     private static final Pattern TAB = Pattern.compile("(?m)^[ ]*\t");
 
-    /** In the indentation, or after the first key of a line. */
-    private static final Pattern MISPLACED_NO_BREAK_SPACE = Pattern.compile("[ -]*(?:[\\w-]+: *)?[\\u00A0\\u2007\\u202F]");
+    /** Text that was copied from a web page may have these, and YAML takes them for letters. */
+    private static final Pattern NO_BREAK_SPACE = Pattern.compile("[\u00A0\u2007\u202F]");
+
+    private static final String REPLACE_SPACE = "a no-break space (U+00A0 or similar); replace it with a normal space";
 
     private final Place place;
     private final String text;
@@ -51,7 +53,8 @@ public final class YamlTree {
         }
 
         ScenarioException error(String what) {
-            return ScenarioException.at(source, line, column, what);
+            String hint = NO_BREAK_SPACE.matcher(what).find() ? "; the text contains " + REPLACE_SPACE : "";
+            return ScenarioException.at(source, line, column, what + hint);
         }
     }
 
@@ -77,7 +80,6 @@ public final class YamlTree {
     /** Parses a text. Values that name files get their content from there; null if there are no files. */
     public static YamlTree parse(String source, String yaml, DataFiles files) {
         YamlEvents events = new YamlEvents(yaml);
-        rejectNoBreakSpace(source, yaml);
         try {
             if (events.next() == null) {
                 throw new ScenarioException(
@@ -107,22 +109,6 @@ public final class YamlTree {
         }
     }
 
-    /** Text that was copied from a web page or a slide may have no-break spaces, which YAML takes for letters. */
-    private static void rejectNoBreakSpace(String source, String yaml) {
-        String[] lines = yaml.split("\n", -1);
-        for (int i = 0; i < lines.length; i++) {
-            Matcher space = MISPLACED_NO_BREAK_SPACE.matcher(lines[i]);
-            if (space.lookingAt()) {
-                throw noBreakSpace(source, i + 1, space.end());
-            }
-        }
-    }
-
-    private static ScenarioException noBreakSpace(String source, int line, int column) {
-        return ScenarioException.at(
-                source, line, column, "this is a no-break space, as in text copied from a web page; replace it with a normal space");
-    }
-
     /** Converts the parser's message: lines with a context and a problem, each with a position and a quotation. */
     private static ScenarioException notYaml(String source, String yaml, YAMLException e) {
         Matcher tab = TAB.matcher(yaml);
@@ -148,6 +134,13 @@ public final class YamlTree {
             line = Integer.parseInt(places.group(1));
             column = Integer.parseInt(places.group(2));
         }
+        String[] lines = yaml.split("\n", -1);
+        for (int i = 0; i < Math.min(line, lines.length); i++) {
+            Matcher space = NO_BREAK_SPACE.matcher(lines[i].split("[#\"']", -1)[0]);
+            if (space.find()) {
+                return ScenarioException.at(source, i + 1, space.end(), "this is " + REPLACE_SPACE);
+            }
+        }
         String words = Stream.of(message.split("\n"))
                 .filter(text -> !text.isBlank() && !Character.isWhitespace(text.charAt(0)))
                 .collect(Collectors.joining(", "));
@@ -168,6 +161,9 @@ public final class YamlTree {
                 Place its = key.inside(events.current());
                 if (!(events.current() instanceof ScalarEvent name)) {
                     throw its.error("a key is a single word or text");
+                }
+                if (NO_BREAK_SPACE.matcher(name.getValue()).lookingAt()) {
+                    throw its.error("this is " + REPLACE_SPACE);
                 }
                 events.next();
                 if (fields.put(name.getValue(), new Field(its, parse(events, depth + 1, its))) != null) {

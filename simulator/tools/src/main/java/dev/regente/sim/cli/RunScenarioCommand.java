@@ -27,8 +27,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "run",
-        header = "Runs a scenario.", description = "Runs a scenario. Exit status 0 if all held, 1 if not, 2 if the input is wrong.")
+@Command(
+        name = "run",
+        header = "Runs a scenario.",
+        description = "Runs a scenario. Exit status 0 if all held, 1 if not, 2 if the input is wrong.")
 final class RunScenarioCommand extends SimSubcommand {
     @Parameters(index = "0", paramLabel = "FILE|NAME", description = "A scenario file, or a bundled scenario's name.")
     private String scenarioName;
