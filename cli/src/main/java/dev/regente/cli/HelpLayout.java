@@ -32,8 +32,7 @@ final class HelpLayout {
             if (isExample || line.isEmpty()) {
                 wrap(help, sentence, text);
                 sentence = "";
-                text.append(line.replace("%n", System.lineSeparator()).replace("%%", "%"))
-                        .append(System.lineSeparator());
+                text.append(unescape(line)).append(System.lineSeparator());
             } else if (line.endsWith(".") || line.endsWith(":")) {
                 wrap(help, sentence + line, text);
                 sentence = "";
@@ -45,10 +44,22 @@ final class HelpLayout {
         return text.toString();
     }
 
+    /** Breaks only at spaces, and at the line breaks that the text has. */
     private static void wrap(Help help, String sentence, StringBuilder text) {
-        if (!sentence.isEmpty()) {
-            int width = help.commandSpec().usageMessage().width();
-            Help.join(help.ansi(), width, false, new String[] {sentence.strip()}, text);
+        int width = help.commandSpec().usageMessage().width();
+        for (String paragraph : unescape(sentence).lines().toList()) {
+            String rest = paragraph.stripTrailing();
+            while (rest.length() >= width && rest.lastIndexOf(' ', width - 1) > 0) {
+                int end = rest.lastIndexOf(' ', width - 1);
+                text.append(rest, 0, end).append(System.lineSeparator());
+                rest = rest.substring(end + 1);
+            }
+            text.append(rest).append(System.lineSeparator());
         }
+    }
+
+    /** The texts of picocli are format strings. */
+    private static String unescape(String text) {
+        return text.replace("%n", System.lineSeparator()).replace("%%", "%");
     }
 }

@@ -129,6 +129,9 @@ class MainTest {
         assertThat(help.commandList().lines()).as(name).allMatch(line -> line.matches("  \\S.*\\."));
         String text = command.getUsageMessage(CommandLine.Help.Ansi.OFF);
         for (String line : command.getCommandSpec().usageMessage().footer()) {
+            assertThat(text)
+                    .as(name)
+                    .contains(line.replace("%n", " ").replace("%%", "%").split(" "));
             if (line.matches(".*regente .* --.*")) {
                 assertThat(text).as(name).contains(line);
             }
