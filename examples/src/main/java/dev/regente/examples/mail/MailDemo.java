@@ -50,7 +50,7 @@ final class MailDemo {
     }
 
     private static void send(Lesson lesson, ClusterClient client, int number, String sentence) throws IOException {
-        String subject = lesson.text("demo.subject." + number);
+        String subject = lesson.text(number == 1 ? "demo.subject.1" : "demo.subject.2");
         Line reply = client.call("ENVIAR", "m" + number, "bia", subject, lesson.text("demo.body"));
         lesson.showReply(reply, reply.isOk(), sentence, subject);
     }
