@@ -95,7 +95,9 @@ public final class ElectionSystem implements SystemUnderTest {
                     .withPreemption(preemption)
                     .withStagger(staggers);
         } catch (IllegalArgumentException e) {
-            throw new ScenarioException(e.getMessage());
+            boolean mayBeAnExercise = !hasRegister && cluster.timeoutNanos() < 2 * cluster.heartbeatNanos();
+            String hint = "; a textbook exercise needs \"safety: classic\" and \"heartbeat: off\" in cluster";
+            throw new ScenarioException(e.getMessage() + (mayBeAnExercise ? hint : ""));
         }
     }
 

@@ -131,6 +131,14 @@ class ExerciseTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"bully", "ring", "bully, safety: classic"})
+    void exerciseWithTheDefaultHeartbeatIsToldWhatToWrite(String algorithm) {
+        String yaml = "until: 1s\ncluster: { timeout: 2ms, algorithm: " + algorithm + " }";
+        assertThatThrownBy(() -> Exercise.run(ScenarioYaml.read("an exercise", yaml)))
+                .hasMessageContainingAll("twice the heartbeat", "heartbeat: off");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"le-lann", "bully-1982"})
     void otherAlgorithmsRefuseWhatTheyWouldGetWrong(String algorithm) {
         assertThatThrownBy(() -> Exercise.run(scenario(algorithm + ", ids: [0,1]", null)))
