@@ -79,6 +79,34 @@ class TextbookIT extends PlaygroundFixture {
     }
 
     @Test
+    void clickDuringATypedExerciseCrashesOrRecoversUnlessTheOtherToolIsChosen() {
+        enter();
+        typeIds("10 20 30 40 50");
+        clickNode(50);
+        clickNode(10);
+        act("next");
+        act("next");
+        clickNode(40);
+        assertThat(browser.text("#book-caption")).contains("40 crashes.");
+        act("last");
+        assertThat(browser.text("#book-answer")).contains("Leader: 30;", "16 sent");
+        clickNode(50);
+        assertThat(browser.text("#book-caption")).contains("50 comes back.");
+        act("noticeTool");
+        act("last");
+        clickNode(20);
+        assertThat(browser.text("#book-caption")).contains("20 starts an election.");
+    }
+
+    @Test
+    void setupFitsOneLineOfALaptop() {
+        browser.screen(1366, 768);
+        enter();
+        assertThat(browser.find("#textbook [data-act=leave]").getRect().y)
+                .isEqualTo(browser.find("#textbook [data-act=language]").getRect().y);
+    }
+
+    @Test
     void laterEventsAreSharedAsALink() {
         enter();
         act("last");

@@ -127,7 +127,9 @@ class Textbook {
 
   // ---- showing it
 
+  /** Shows a round. Once the election has begun, a click crashes or recovers again, because the nodes that notice are chosen. */
   go(round) {
+    if (this.round === 0 && round > 0 && this.result.rounds.length > 1) this.tool = "crash";
     this.round = Math.max(0, Math.min(round, this.result.rounds.length - 1));
     this.show();
   }
