@@ -67,7 +67,16 @@ window.randomVisitor = (() => {
     const {film} = page.run, {time} = page, node = id => film.node(Number(id), time), found = [];
     const events = id => film.lines.slice(0, film.events(time)).map(line => JSON.parse(line)).filter(e => e.node === Number(id));
     const ids = list => list.match(/\d+/g);
-    const voters = id => [film.head.voters ?? film.nodes, ...events(id).flatMap(e => e.explained ?? []).filter(why => why.key === "members").map(why => ids(why.voters))].map(String);
+    /** Whether the voters that a node knows have become these within the time for which a thought is shown. */
+    const haveJustBecome = (id, list) => {
+      let voters = String(film.head.voters ?? film.nodes), changedAt = -Infinity;
+      for (const event of events(id)) {
+        for (const why of [event.explained ?? []].flat().filter(each => each.key === "members")) {
+          if (String(ids(why.voters)) !== voters) [voters, changedAt] = [String(ids(why.voters)), event.at / 1e6];
+        }
+      }
+      return voters === String(ids(list)) && time - changedAt < Math.max(1000, 8 * film.usual);
+    };
     const claims = [
       [/^Node (\d+) leads$/, id => node(id).leads],
       [/Node (\d+) waits before it asks for votes/, id => node(id).role === "seeking"],
@@ -80,7 +89,7 @@ window.randomVisitor = (() => {
       [/^(\d+): I lead:/, id => node(id).leads],
       [/^(\d+): I could win/, id => !node(id).leads],
       [/^(\d+): I still follow (\d+)/, (id, leader) => node(id).leader === Number(leader)],
-      [/^(\d+): The voters are now (.*)/, (id, list) => String(ids(list)) === voters(id).at(-1) && voters(id).at(-1) !== voters(id).at(-2)],
+      [/^(\d+): The voters are now (.*)/, haveJustBecome],
       [/^(\d+): I have no vote/, id => !node(id).votes],
       [/[a-z]\(|must always hold|\bn\d/, () => false], // the syntax of scenarios and traces
       [/majority/, () => !film.database],
