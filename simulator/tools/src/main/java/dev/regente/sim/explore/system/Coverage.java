@@ -25,7 +25,16 @@ public record Coverage(Expect.Goals checked, List<String> unchecked, List<String
     static final Coverage NONE = new Coverage(Expect.Goals.NONE, List.of(), List.of());
 
     private static final List<String> UNUSED = List.of(
-            "until", "warm-up", "cluster.detector", "network", "clocks", "storage", "faults", "workload", "sweep");
+            "cluster.fixed-resend",
+            "until",
+            "warm-up",
+            "cluster.detector",
+            "network",
+            "clocks",
+            "storage",
+            "faults",
+            "workload",
+            "sweep");
 
     /** Returns what a search within these bounds covers, if it checks only the wanted expectations. */
     static Coverage of(Scenario scenario, Bounds bounds, Predicate<Proposition> wanted) {
