@@ -224,6 +224,11 @@ class OperationsPageIT {
                 + "cp -a /backup/snapshot /var/lib/regente; rm -r /var/lib/newer; systemctl start regente");
         countSales();
         assertThat(machine.journal().toString()).contains("its data directory returned from a copy", "lets it lead");
+        // snapshots from before the principal's return would let the others use its term again, and hide their
+        // difference
+        await(
+                "the principal coordinates again",
+                () -> machine.journal().toString().contains("(this node) coordinates"));
     }
 
     private void bringSalesBack(int id) throws Exception {
