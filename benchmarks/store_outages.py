@@ -97,8 +97,8 @@ class Relay:
             if self.left("reset") > 0:
                 return
             if self.fault == "lost" and self.begun.is_set() and self.size > 0:
-                await near.read()  # until the client gives up
                 self.size -= 1
+                await near.read()  # until the client gives up
                 return
             to_far.write(data)
 

@@ -45,7 +45,9 @@ final class DatabaseUrl {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
         pool.setJdbcUrl(url);
-        pool.setMaximumPoolSize(1);
+        pool.setMinimumIdle(1);
+        // the second one repeats a statement when the first has gone silent
+        pool.setMaximumPoolSize(2);
         pool.setConnectionTimeout(CONNECT_MILLIS);
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.com.zaxxer.hikari", "error");
         try {
