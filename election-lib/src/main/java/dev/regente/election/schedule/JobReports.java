@@ -88,7 +88,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void waits(long limitMillis) {
+    public void waitingForLock(long limitMillis) {
         LOG.info(
                 "{}: waits until a run on another node has ended, or that node has been silent for {} ms",
                 job,
@@ -96,12 +96,12 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void tookLock(long silentMillis) {
+    public void tookOverLock(long silentMillis) {
         LOG.warn("{}: the node of the last run has been silent for {} ms, and counts as dead", job, silentMillis);
     }
 
     @Override
-    public void foundOpen(Run open, boolean isRepeated) {
+    public void foundOpenSlot(Run open, boolean isRepeated) {
         LOG.warn(
                 "{}: the slot {} was taken under token {} and its work did not end; it is {}",
                 job,
@@ -126,7 +126,7 @@ final class JobReports implements JobNotices {
                 "{}: {}{} scheduled run(s) did not happen and are dropped, from {} until before {}. No leader was free to run them in"
                         + " time, and only the newest are caught up; raise catchUp if you need them all",
                 job,
-                count < DueSlots.MOST_COUNTED ? "" : "at least ",
+                count < DueSlots.MAX_COUNTED ? "" : "at least ",
                 count,
                 first,
                 next);
@@ -134,7 +134,7 @@ final class JobReports implements JobNotices {
     }
 
     @Override
-    public void givenUp(Instant lastSlot, Instant deployed, int count) {
+    public void lostToScheduleChange(Instant lastSlot, Instant deployed, int count) {
         LOG.warn(
                 "{}: its schedule has changed, so nothing that was due between its last slot, {}, and {} will run. The new"
                         + " schedule has {} slots in that time. If their work is still needed, start it yourself",

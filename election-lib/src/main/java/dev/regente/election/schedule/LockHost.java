@@ -87,7 +87,7 @@ final class LockHost {
 
     /** Whether a run on another node is in progress, as far as this node has watched it. */
     boolean isHeldByOther() throws IOException, SQLException {
-        return rows.keepsRunsApart() && kernel.isOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), millis());
+        return rows.keepsRunsApart() && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), millis());
     }
 
     void abandon() {

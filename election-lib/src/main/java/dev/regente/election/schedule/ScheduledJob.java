@@ -116,7 +116,7 @@ public final class ScheduledJob {
         this.lock = new LockHost(rows, reports, this::warnOfOverrun);
         this.work = work;
         this.clock = new SlotClock(name, clock);
-        this.maxCatchUp = isExactlyOnce() ? DueSlots.MOST_COUNTED : 1;
+        this.maxCatchUp = isExactlyOnce() ? DueSlots.MAX_COUNTED : 1;
         DueSlots due = new DueSlots(schedule::next);
         Instant createdAt = this.clock.now();
         this.kernel = new SlotKernel(due, createdAt, lock.kernel(), reports, Set.of());
@@ -321,13 +321,14 @@ public final class ScheduledJob {
                     callStore(step);
                 }
             }
-            if (trouble == null && kernel.failure() != null) {
-                trouble = reports.holdsUp(kernel.failure().run().slot());
-            } else if (trouble == null && kernel.ahead() != null) {
-                trouble = "no slot runs until after " + kernel.ahead() + ", which is taken already. The clock of this"
+            if (trouble == null && kernel.failedSlot() != null) {
+                trouble = reports.holdsUp(kernel.failedSlot());
+            } else if (trouble == null && kernel.blockingFutureSlot() != null) {
+                trouble = "no slot runs until after " + kernel.blockingFutureSlot()
+                        + ", which is taken already. The clock of this"
                         + " node is behind, or that of an earlier leader was ahead";
             }
-            if (trouble != null || !kernel.isRefused()) {
+            if (trouble != null || !kernel.hasTokenConflict()) {
                 reports.setTrouble(trouble);
             }
         }

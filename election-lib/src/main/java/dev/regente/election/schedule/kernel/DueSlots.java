@@ -7,12 +7,16 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Computes with the slots of a schedule, which is a function from a moment to the next slot. */
+/**
+ * Finds and counts the slots of a schedule.
+ *
+ * @param schedule returns the first slot after a given time, or null if there is none
+ */
 public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
-    /** No more slots than this are counted. */
-    public static final int MOST_COUNTED = 10_000;
+    /** The limit at which counting stops. */
+    public static final int MAX_COUNTED = 10_000;
 
-    /** Two schedules are the same if they have the same next slot after each of these moments, which are spread over four years. */
+    /** The fingerprint samples the schedule at this many times, which are spread over four years. */
     private static final int SAMPLES = 200;
 
     private static final Instant FIRST_SAMPLE = Instant.parse("2001-01-01T00:00:00Z");
@@ -23,10 +27,10 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
         return schedule.apply(after);
     }
 
-    /** Returns the slots after the last one and not after this moment: the newest, in order. */
-    List<Instant> newest(Instant last, Instant now, int most) {
+    /** Returns the newest {@code limit} slots after {@code last} and up to {@code now}, oldest first. */
+    List<Instant> newest(Instant last, Instant now, int limit) {
         List<Instant> found = new ArrayList<>();
-        // a schedule has only a method for the next slot: look back, each time twice as far, until there are enough
+        // A schedule can only be read forwards, so double the window until it holds enough slots.
         for (Duration back = Duration.ofSeconds(1); ; back = back.multipliedBy(2)) {
             Instant from = now.minus(back);
             boolean all = !from.isAfter(last);
@@ -36,24 +40,24 @@ public record DueSlots(Function<Instant, @Nullable Instant> schedule) {
                 found.add(slot);
                 slot = next(slot);
             }
-            if (all || found.size() >= most) {
-                return found.subList(Math.max(0, found.size() - most), found.size());
+            if (all || found.size() >= limit) {
+                return found.subList(Math.max(0, found.size() - limit), found.size());
             }
         }
     }
 
-    /** Counts the slots between these moments, up to {@link #MOST_COUNTED}. */
+    /** Counts the slots between these moments, up to {@link #MAX_COUNTED}. */
     public int countBetween(Instant after, Instant before) {
         int count = 0;
         Instant slot = next(after);
-        while (count < MOST_COUNTED && slot != null && slot.isBefore(before)) {
+        while (count < MAX_COUNTED && slot != null && slot.isBefore(before)) {
             count++;
             slot = next(slot);
         }
         return count;
     }
 
-    /** Returns a positive number by which nodes recognise the schedule. */
+    /** Returns a positive hash of the schedule, by which nodes detect that their schedules differ. */
     public long fingerprint() {
         long hash = 1;
         Instant moment = FIRST_SAMPLE;

@@ -3,34 +3,37 @@ package dev.regente.election.schedule.kernel;
 import dev.regente.election.schedule.kernel.Row.Run;
 import java.time.Instant;
 
-/** What the kernels of a job tell their host. No call changes a kernel. */
+/**
+ * The events that the kernels of a job report to their host, for logs and metrics. An implementation must not change a
+ * kernel.
+ */
 public interface JobNotices {
-    /** This node has begun to wait for a run on another node. */
-    default void waits(long limitMillis) {}
+    /** Called when this node starts to wait for a run on another node. */
+    default void waitingForLock(long limitMillis) {}
 
-    /** This node has taken the lock from a silent one. */
-    default void tookLock(long silentMillis) {}
+    /** Called when this node has taken over the run lock from a node that stopped sending heartbeats. */
+    default void tookOverLock(long silentMillis) {}
 
-    /** A slot was found open, and no run is in progress. */
-    default void foundOpen(Run open, boolean isRepeated) {}
+    /** Called when a slot is claimed but not done, although no run is in progress. */
+    default void foundOpenSlot(Run open, boolean isRepeated) {}
 
-    /** The work of a slot has ended after another leader had taken or closed it. */
+    /** Called when the work of a slot ends after another leader has claimed the slot or marked it as done. */
     default void endedLate(Run run) {}
 
-    /** Slots will not run. */
+    /** Called when slots will never run. */
     default void missed(int count) {}
 
-    /** The slots from the first one up to, but without, the next one are too old to catch up. */
+    /** Called when the slots from {@code first} (inclusive) to {@code next} (exclusive) are too old to catch up. */
     default void dropped(Instant first, Instant next, int count) {
         missed(count);
     }
 
-    /** The last leader had another schedule, which has this fingerprint. */
+    /** Called when the previous leader had a different schedule, which has this fingerprint. */
     default void scheduleDiffers(long fingerprint) {}
 
-    /** A change of the schedule has ended the promise of an exactly-once job for the time between these moments. */
-    default void givenUp(Instant lastSlot, Instant deployed, int count) {}
+    /** Called when an exactly-once job loses the slots between these times because its schedule has changed. */
+    default void lostToScheduleChange(Instant lastSlot, Instant deployed, int count) {}
 
-    /** The job cannot go on until the election has a token above this one. */
+    /** Called when the job cannot continue until the election issues a token above {@code stored}. */
     default void needsTokenAbove(long stored, long own) {}
 }

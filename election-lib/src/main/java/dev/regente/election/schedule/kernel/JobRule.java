@@ -1,25 +1,28 @@
 package dev.regente.election.schedule.kernel;
 
-/** The rules of jobs that tests switch off, to show that their checks find what breaks. The public API has no such switch. */
+/**
+ * The safety rules of the job protocol. Tests switch off one rule at a time, to show that their checks notice. The
+ * public API has no such switch.
+ */
 public enum JobRule {
-    /** Work begins only if the compare-and-set that takes its slot has succeeded. */
-    TAKE_BEFORE_WORK,
-    /** A leader takes no slot after one that was taken under a larger token. */
+    /** Start work only after the compare-and-set that claims its slot has succeeded. */
+    CLAIM_BEFORE_WORK,
+    /** Claim no slot if the last one was claimed under a larger token. */
     TOKENS_RISE,
-    /** Unless repetition was asked for, a node begins an open slot only if it is its own unanswered take. */
+    /** Run an open slot only if it is this node's unconfirmed claim, or if the job repeats interrupted runs. */
     ONLY_OWN_OPEN_SLOT,
-    /** An unanswered take no longer counts as a node's own once another node has held the lock: that one may have the same token. */
+    /** Discard unconfirmed claims after another node has held the lock, because that node may have the same token. */
     OWN_ONLY_UNDER_OWN_LOCK,
-    /** The slots of a gap end where the gap ends. */
+    /** Run no slot of a gap at or after the gap's end. */
     GAP_ENDS,
-    /** A slot is taken only under the run lock. */
-    LOCK_BEFORE_TAKE,
-    /** Each heartbeat changes the row of the lock. */
+    /** Claim a slot only while holding the run lock. */
+    LOCK_BEFORE_CLAIM,
+    /** Change the lock's row with each heartbeat, so that waiting nodes see that the holder is alive. */
     HEARTBEAT_CHANGES_ROW,
-    /** Silence is measured against the limit of the holder, not that of the node that waits. */
+    /** Expire the lock after the holder's silence limit, not after that of the waiting node. */
     LIMIT_OF_HOLDER,
-    /** Work that commits its slot itself leaves the slot open when it fails. */
+    /** Leave the slot open when exactly-once work fails, so that it is retried. */
     FAILURE_LEAVES_OPEN,
-    /** A group leaves a job to a larger token until a slot is late. */
+    /** While a job moves into a group, leave it to the leader with the larger token until a slot is late. */
     OUTBID_ONLY_WHEN_LATE
 }

@@ -3,7 +3,8 @@ package dev.regente.election.schedule.kernel;
 /**
  * The settings of a job for one poll.
  *
- * @param catchUp how many of the due slots run, the newest ones
+ * @param catchUp the maximum number of due slots to run; older ones are skipped
+ * @param limitMillis the silence limit: how long the run lock stays valid without a heartbeat
  * @param waitsUntilLate whether a larger token may belong to another election that still runs the job
  */
 public record JobSettings(
@@ -13,13 +14,13 @@ public record JobSettings(
         long limitMillis,
         boolean hasFormerName,
         boolean waitsUntilLate) {
-    /** How the work and the row of its slot belong together. */
+    /** How the work is coordinated with the row that records its slot. */
     public enum Mode {
-        /** The slot is taken, the work is done, and the slot is marked as done. */
+        /** Claim the slot, do the work, and mark the slot as done, in three separate steps. */
         PLAIN,
-        /** One transaction takes the slot as done and does the work. */
+        /** One transaction claims the slot, marks it as done, and does the work. */
         IN_TRANSACTION,
-        /** The slot is taken, and the transaction of the work marks it as done. */
+        /** Claim the slot first. The work's own transaction then marks it as done. */
         EXACTLY_ONCE
     }
 

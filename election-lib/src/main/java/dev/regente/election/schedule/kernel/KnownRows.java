@@ -6,15 +6,19 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The rows as this node has read or written them. They may be out of date, which the next compare-and-set shows. */
+/**
+ * A cache of the rows that this node has read or written. A row may be stale, in which case the next compare-and-set on
+ * it fails.
+ */
 final class KnownRows {
     private final Map<RowKey, @Nullable Row> rows = new LinkedHashMap<>();
 
+    /** Returns whether the row is not cached, and must be read. */
     boolean lacks(RowKey key) {
         return !rows.containsKey(key);
     }
 
-    /** Returns a known row; null if the store has none. */
+    /** Returns a cached row, or null if the store has no such row. */
     @Nullable
     Row get(RowKey key) {
         return rows.get(key);
@@ -24,7 +28,7 @@ final class KnownRows {
         return new Step.Read(key, row -> rows.put(key, row));
     }
 
-    /** Unless the write is acknowledged, the row is unknown afterwards. */
+    /** Returns a compare-and-set step. The row is cached again only if the store confirms the write. */
     Step replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> then) {
         rows.remove(key);
         return new Step.Replace(key, expected, next, isWritten -> {

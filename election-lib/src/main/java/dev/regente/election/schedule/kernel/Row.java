@@ -5,9 +5,9 @@ import java.time.Instant;
 /** A row that a job keeps in its store. */
 public sealed interface Row {
     /**
-     * The last slot that was taken, of the job or in one of its gaps.
+     * The last slot that was claimed, either in the job's main row or in one of its {@linkplain SlotGaps gaps}.
      *
-     * @param token of the leader that took it; 0 if the row only marks the creation of the job
+     * @param token the fencing token of the leader that claimed the slot; 0 if the row only records the job's creation
      */
     record Run(Instant slot, long token, boolean done) implements Row {
         public Run asDone() {
@@ -15,25 +15,25 @@ public sealed interface Row {
         }
     }
 
-    /** The slot that ends a gap. The writer only tells two writes apart. */
+    /** The slot that ends a gap. {@code writer} identifies the node, so that the writes of two nodes differ. */
     record GapEnd(Instant slot, long writer) implements Row {}
 
-    /** The schedule of the last leader, and the moment after which its slots count. */
+    /** The fingerprint of the last leader's schedule, and the time from which that schedule applies. */
     record ScheduleVersion(Instant since, long fingerprint) implements Row {}
 
     /**
      * The run lock.
      *
      * @param limitMillis the silence limit of the holder
-     * @param holder a random number of 47 bits
-     * @param heartbeats counted in 16 bits
+     * @param holder a random number of 47 bits that identifies the holder
+     * @param heartbeats a counter of 16 bits, which wraps around
      */
     record Lock(long limitMillis, long holder, int heartbeats, boolean released) implements Row {
         public static final int HOLDER_BITS = 47;
         public static final int HEARTBEAT_BITS = 16;
     }
 
-    /** What a row is for. The first three hold a {@link Run}. */
+    /** The purpose of a row. Rows of the first three kinds hold a {@link Run}. */
     enum Kind {
         LAST,
         LAST_UNDER_FORMER_NAME,
@@ -43,7 +43,7 @@ public sealed interface Row {
         LOCK
     }
 
-    /** Names a row of a job. */
+    /** Identifies one row of a job. {@code gap} is the index of a gap, and 0 for other rows. */
     record RowKey(Kind kind, int gap) {
         public static final RowKey LAST = new RowKey(Kind.LAST, 0);
         public static final RowKey FORMER = new RowKey(Kind.LAST_UNDER_FORMER_NAME, 0);

@@ -6,26 +6,27 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps two runs of a job apart, whoever leads. The node that runs holds a row of the store, and changes it again and again; another
- * node takes the row when it is released, or has stayed the same for the holder's limit. No clocks are compared.
+ * A lock in the store that keeps two runs of a job from overlapping, even when the leader changes. The holder changes
+ * the lock's row with each heartbeat. Another node acquires the lock when it is released, or when the row has not
+ * changed for the holder's <em>silence limit</em>. Each node measures that time itself, so clocks need not agree.
  */
 public final class RunLock {
-    /** One look at the row counts for at most this part of the limit: the store may have been away since the look before. */
-    private static final int LEAST_LOOKS_PER_LIMIT = 3;
+    /** One poll counts for at most a third of the limit, because the store may have been down between polls. */
+    private static final int MIN_POLLS_BEFORE_EXPIRY = 3;
 
     private final long holder;
-    private final boolean isUsed;
+    private final boolean isEnabled;
     private final JobNotices notices;
     private final Set<JobRule> removed;
-    /** Most often the row still has what this node wrote last, which saves a read. */
+    /** Usually the row still holds what this node wrote last, so the cache saves a read. */
     private final KnownRows rows = new KnownRows();
 
     private boolean isHeld;
-    /** Whether the row may name this node. */
+    /** Whether the stored row may name this node as the holder, which is also true after a write without a reply. */
     private boolean mayHold;
 
     private boolean hasSeenOther;
-    /** The row of another holder as it was read last, or null. */
+    /** The last row that was read while another node held the lock, or null. */
     private @Nullable Lock seen;
 
     private long seenMillis;
@@ -35,12 +36,12 @@ public final class RunLock {
     /**
      * Creates the lock of one node.
      *
-     * @param holder differs from that of all other nodes
-     * @param isUsed false if the store takes no such row; the lock then always counts as held
+     * @param holder identifies this node, and must differ from the number of every other node
+     * @param isEnabled false if the store does not support the lock's row; the lock then always counts as held
      */
-    public RunLock(long holder, boolean isUsed, JobNotices notices, Set<JobRule> removed) {
+    public RunLock(long holder, boolean isEnabled, JobNotices notices, Set<JobRule> removed) {
         this.holder = holder;
-        this.isUsed = isUsed;
+        this.isEnabled = isEnabled;
         this.notices = notices;
         this.removed = removed;
     }
@@ -51,7 +52,7 @@ public final class RunLock {
 
     /** Whether a run may begin. */
     public boolean isHeld() {
-        return !isUsed || isHeld;
+        return !isEnabled || isHeld;
     }
 
     /** Whether the host must send heartbeats. */
@@ -69,26 +70,29 @@ public final class RunLock {
             return rows.read(RowKey.LOCK);
         }
         Lock stored = (Lock) rows.get(RowKey.LOCK);
-        if (isOtherRun(stored, limitMillis, millis)) {
+        if (observeOtherRun(stored, limitMillis, millis)) {
             if (!isWaiting) {
-                notices.waits(stored.limitMillis());
+                notices.waitingForLock(stored.limitMillis());
             }
             isWaiting = true;
             rows.forget();
             return null;
         }
         mayHold = true;
-        return rows.replace(RowKey.LOCK, stored, nextAfter(stored, limitMillis), isWritten -> {
+        return rows.replace(RowKey.LOCK, stored, nextHeldRow(stored, limitMillis), isWritten -> {
             isHeld = isWritten;
             isWaiting &= !isWritten;
             if (isWritten && stored != null && !stored.released() && stored.holder() != holder) {
-                notices.tookLock(silentMillis);
+                notices.tookOverLock(silentMillis);
             }
         });
     }
 
-    /** Takes a look at the row, and returns whether a run on another node is in progress, as far as this node has watched it. */
-    public boolean isOtherRun(@Nullable Lock stored, long ownLimitMillis, long millis) {
+    /**
+     * Records one observation of the lock's row. Returns whether another node holds the lock and has not yet been
+     * silent for its limit.
+     */
+    public boolean observeOtherRun(@Nullable Lock stored, long ownLimitMillis, long millis) {
         if (stored == null || stored.holder() == holder) {
             return false;
         }
@@ -97,34 +101,40 @@ public final class RunLock {
             return false;
         }
         long limit = removed.contains(JobRule.LIMIT_OF_HOLDER) ? ownLimitMillis : stored.limitMillis();
-        long passed = Math.min(millis - seenMillis, limit / LEAST_LOOKS_PER_LIMIT + 1);
+        long passed = Math.min(millis - seenMillis, limit / MIN_POLLS_BEFORE_EXPIRY + 1);
         silentMillis = stored.equals(seen) ? silentMillis + passed : 0;
         seen = stored;
         seenMillis = millis;
         return silentMillis < limit;
     }
 
-    /** Whether another node has held the lock since the last call. */
-    boolean hasChangedHands() {
+    /** Returns whether another node has held the lock since the last call, and resets that flag. */
+    boolean checkAndClearOtherHolder() {
         boolean changed = hasSeenOther;
         hasSeenOther = false;
         return changed;
     }
 
-    /** Returns what a heartbeat writes in place of this row; null if it is released or another node's. Changes no state. */
+    /**
+     * Returns the row that a heartbeat should write, or null if this node does not hold the stored lock. Changes no
+     * state, so the heartbeat thread may call it.
+     */
     public @Nullable Lock heartbeat(@Nullable Lock stored) {
         if (stored == null || stored.holder() != holder || stored.released()) {
             return null;
         }
-        return removed.contains(JobRule.HEARTBEAT_CHANGES_ROW) ? stored : nextAfter(stored, stored.limitMillis());
+        return removed.contains(JobRule.HEARTBEAT_CHANGES_ROW) ? stored : nextHeldRow(stored, stored.limitMillis());
     }
 
-    private Lock nextAfter(@Nullable Lock stored, long limitMillis) {
+    private Lock nextHeldRow(@Nullable Lock stored, long limitMillis) {
         int heartbeats = stored == null ? 0 : (stored.heartbeats() + 1) % (1 << Lock.HEARTBEAT_BITS);
         return new Lock(limitMillis, holder, heartbeats, false);
     }
 
-    /** Returns the next step that lets another run begin, or null when it may. A last heartbeat can make a step fail. */
+    /**
+     * Returns the next step towards releasing the lock, or null when it is released. A heartbeat that is still in
+     * flight can make the write fail, in which case the row is read again.
+     */
     public @Nullable Step release() {
         isHeld = false;
         if (mayHold && rows.lacks(RowKey.LOCK)) {
@@ -135,18 +145,18 @@ public final class RunLock {
             return rows.replace(RowKey.LOCK, own, released, isWritten -> mayHold = !isWritten);
         }
         if (mayHold) {
-            rows.forget(); // it may show another node's run, which can end before this node looks again
+            rows.forget(); // another node's run in the cached row may end before the next poll
         }
         mayHold = false;
         return null;
     }
 
-    /** Ends the heartbeats. The row stays this node's until it is released, or its limit has passed. */
+    /** Stops the heartbeats without releasing the lock. Other nodes wait until it is released or has expired. */
     public void abandon() {
         isHeld = false;
     }
 
-    /** Begins the count of silence anew: the holder could not reach the store either. */
+    /** Restarts the measurement of silence, because the holder may have been unable to reach the store too. */
     public void storeFailed() {
         seen = null;
     }

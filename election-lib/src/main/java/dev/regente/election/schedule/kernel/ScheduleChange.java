@@ -7,9 +7,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the moment after which the slots of a job count, once in each leadership. The slots of a new schedule begin with the release
- * that changed it: a job that was moved to a time that has just passed does not run at once. A renamed job goes on after the last slot
- * of its former name.
+ * Determines, once in each leadership, the time from which a job's schedule applies. A changed schedule applies only
+ * from its deployment, so a job that was moved to a time that has just passed does not run at once. A renamed job
+ * continues after the last slot of its former name.
  */
 final class ScheduleChange {
     private final KnownRows rows;
@@ -33,6 +33,7 @@ final class ScheduleChange {
      * Returns the next step, or null when {@link #since} is known.
      *
      * @param deployed when this node began to use the schedule; not after {@code now}
+     * @param onChange called when the stored schedule has been replaced by a different one
      */
     @Nullable
     Step find(long token, Instant deployed, Instant now, boolean hasFormerName, Runnable onChange) {
@@ -44,9 +45,9 @@ final class ScheduleChange {
         fingerprint = fingerprint == 0 ? slots.fingerprint() : fingerprint;
         ScheduleVersion stored = (ScheduleVersion) rows.get(RowKey.SCHEDULE);
         boolean differs = stored != null && stored.fingerprint() != fingerprint;
-        // a time in the future comes from a clock that was ahead
+        // A stored time in the future was written by a node whose clock was ahead.
         if (stored == null || differs || stored.since().isAfter(now)) {
-            // a job of an older release has no such row, and its schedule is taken for unchanged
+            // Older releases wrote no such row. Assume that the schedule has not changed.
             ScheduleVersion own = new ScheduleVersion(stored == null ? Instant.EPOCH : deployed, fingerprint);
             return rows.replace(RowKey.SCHEDULE, stored, own, isWritten -> {
                 if (isWritten && differs) {

@@ -11,21 +11,23 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The gaps in the taken slots of a job. A leader whose clock is a day ahead takes a slot of tomorrow, and leaves a gap. The leaders
- * with the right time then run the slots in the gap.
+ * Stores the ranges of slots that a leader has skipped, called <em>gaps</em>. A leader whose clock is a day ahead
+ * claims one of tomorrow's slots. Without a record of the gap before that slot, leaders with the correct time would run
+ * nothing for a day.
  *
- * <p>A gap has two rows: the last slot that was taken in it or before it, and the slot that ends it. Only the {@value RowKey#GAPS} gaps that
- * end last are kept. The slots of a forgotten gap never run, and no slot runs twice: a gap is stored only after the take that leaves it,
- * and in three writes (empty its end, write its beginning, write its end), so that nobody pairs the rows of two gaps.
+ * <p>A gap has two rows: the last slot that was claimed in or before it, and the slot that ends it. Only the
+ * {@value RowKey#GAPS} gaps that end last are kept, and the slots of a forgotten gap never run. No slot runs twice,
+ * because a gap is stored only after the claim that created it. Storing takes three writes (clear the end, write the
+ * start, write the end), so that no reader combines the start of one gap with the end of another.
  */
 final class SlotGaps {
     private final KnownRows rows;
     private final long writer;
     private final Set<JobRule> removed;
-    /** The take whose gap is being stored, or null. */
-    private Step.@Nullable Work take;
+    /** The claim whose gap is being stored, or null. */
+    private Step.@Nullable Work claim;
 
-    private int place;
+    private int index;
     private int writes;
     private boolean isPaused;
 
@@ -39,9 +41,12 @@ final class SlotGaps {
         return rows.get(gapEnd(gap)) instanceof GapEnd end ? end.slot() : Instant.MIN;
     }
 
-    /** Returns the next read that {@link #at} needs, or null. If a gap is replaced between its two reads, a take in it fails. */
+    /**
+     * Returns the next read that {@link #findGapAt} needs, or null. If a gap is replaced between the reads of its two
+     * rows, a claim in that gap fails.
+     */
     @Nullable
-    Step read() {
+    Step nextRead() {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.lacks(lastInGap(gap))) {
                 return rows.read(lastInGap(gap));
@@ -52,9 +57,9 @@ final class SlotGaps {
         return null;
     }
 
-    /** Returns the row with the last slot of the gap at this moment, or null if all slots at this time were taken. */
+    /** Returns the key of the gap that contains this time, or null if there is none. */
     @Nullable
-    RowKey at(Instant now) {
+    RowKey findGapAt(Instant now) {
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             boolean isBeforeEnd = now.isBefore(endOf(gap)) || removed.contains(JobRule.GAP_ENDS);
             if (isBeforeEnd && rows.get(lastInGap(gap)) instanceof Run run && !now.isBefore(run.slot())) {
@@ -64,59 +69,62 @@ final class SlotGaps {
         return null;
     }
 
-    /** Begins to store the gap that this take has left; null ends that. */
-    void leftBy(Step.@Nullable Work newTake) {
-        take = newTake;
+    /** Sets the claim whose gap is to be stored. Null stops the storing. */
+    void setPendingClaim(Step.@Nullable Work newClaim) {
+        claim = newClaim;
         writes = 0;
         rows.forget();
     }
 
-    /** Stops storing after a failure, or goes on from what the rows show. */
-    void setPaused(boolean now) {
-        isPaused = now;
+    /** Pauses the storing after a failure of the store, or resumes it from what the rows contain. */
+    void setPaused(boolean paused) {
+        isPaused = paused;
         writes = Math.min(writes, 1);
         rows.forget();
     }
 
-    /** Returns the next step that stores a gap, or null. */
+    /** Returns the next step towards storing the pending gap, which may be a read; null if there is none. */
     @Nullable
-    Step store() {
-        if (take == null || isPaused) {
+    Step nextWrite() {
+        if (claim == null || isPaused) {
             return null;
         }
-        Step read = writes == 0 ? choosePlace(take.key()) : null;
+        Step read = writes == 0 ? chooseIndex(claim.key()) : null;
         if (read != null) {
             return read;
-        } else if (rows.lacks(lastInGap(place)) || rows.lacks(gapEnd(place))) {
-            return rows.read(rows.lacks(lastInGap(place)) ? lastInGap(place) : gapEnd(place));
+        } else if (rows.lacks(lastInGap(index)) || rows.lacks(gapEnd(index))) {
+            return rows.read(rows.lacks(lastInGap(index)) ? lastInGap(index) : gapEnd(index));
         }
         GapEnd emptied = new GapEnd(Instant.EPOCH, writer);
-        if (writes > 0 && !emptied.equals(rows.get(gapEnd(place)))) {
-            leftBy(null); // the last write has succeeded without an answer, or another leader uses the place
+        if (writes > 0 && !emptied.equals(rows.get(gapEnd(index)))) {
+            setPendingClaim(null); // the last write succeeded without a reply, or another leader uses these rows
             return null;
         }
-        RowKey key = writes == 1 ? lastInGap(place) : gapEnd(place);
+        RowKey key = writes == 1 ? lastInGap(index) : gapEnd(index);
         Row next =
                 switch (writes) {
                     case 0 -> emptied;
-                    case 1 -> new Run(take.before().slot(), take.run().token(), true);
-                    default -> new GapEnd(take.run().slot(), writer);
+                    case 1 -> new Run(claim.before().slot(), claim.run().token(), true);
+                    default -> new GapEnd(claim.run().slot(), writer);
                 };
         return rows.replace(key, rows.get(key), next, isWritten -> {
             if (!isWritten || ++writes == 3) {
-                leftBy(null);
+                setPendingClaim(null);
             }
         });
     }
 
-    /** Chooses the gap that ends first, apart from the one in use. Returns the next read for that, or null. */
-    private @Nullable Step choosePlace(RowKey inUse) {
-        place = inUse.equals(lastInGap(0)) ? 1 : 0;
+    /**
+     * Chooses the gap to overwrite: the one that ends first, other than the one in use. Returns the next read that the
+     * choice needs, or null when it is made.
+     */
+    private @Nullable Step chooseIndex(RowKey inUse) {
+        index = inUse.equals(lastInGap(0)) ? 1 : 0;
         for (int gap = 0; gap < RowKey.GAPS; gap++) {
             if (rows.lacks(gapEnd(gap))) {
                 return rows.read(gapEnd(gap));
             }
-            place = !inUse.equals(lastInGap(gap)) && endOf(gap).isBefore(endOf(place)) ? gap : place;
+            index = !inUse.equals(lastInGap(gap)) && endOf(gap).isBefore(endOf(index)) ? gap : index;
         }
         return null;
     }

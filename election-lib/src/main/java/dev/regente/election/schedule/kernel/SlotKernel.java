@@ -3,30 +3,46 @@ package dev.regente.election.schedule.kernel;
 import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.Row.RowKey;
 import dev.regente.election.schedule.kernel.Row.Run;
+import dev.regente.election.schedule.kernel.SlotKernel.State.Choosing;
+import dev.regente.election.schedule.kernel.SlotKernel.State.Idle;
+import dev.regente.election.schedule.kernel.SlotKernel.State.MarkDeferred;
+import dev.regente.election.schedule.kernel.SlotKernel.State.MarkingDone;
+import dev.regente.election.schedule.kernel.SlotKernel.State.Releasing;
+import dev.regente.election.schedule.kernel.SlotKernel.State.Working;
 import dev.regente.election.schedule.kernel.Step.Work;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the slots of a job on one node. About once a second the host calls {@link #beginPoll}, and then carries out what {@link #next}
- * returns until that is null. A poll that finds one slot due has these steps:
+ * Decides which scheduled runs (<em>slots</em>) of a job this node executes. It is a deterministic state machine
+ * without threads, clocks or I/O. About once a second the host begins a <em>poll</em> with {@link #beginPoll}, and then
+ * carries out each step that {@link #next} returns until that is null.
+ *
+ * <p>To <em>claim</em> a slot is to write it into the job's row with a compare-and-set. A claimed slot is <em>open</em>
+ * until it is marked as done. A poll that finds one slot due reads the last slot, acquires the run lock, claims the
+ * slot, does the work, marks the slot as done, and releases the lock.
  *
  * <pre>
- * read the last slot → take the run lock → take the slot → work → mark the slot as done → release the lock
+ *       beginPoll            slot claimed           work ended
+ * Idle ──────────► Choosing ─────────────► Working ───────────► MarkingDone ◄───────────┐
+ *                   │  ▲ ▲    committed      │ │                  │      │              │ beginPoll
+ *                   │  │ └───────────────────┘ │        answered  │      │ store failed │
+ *                   │  └───────────────────────│──────────────────┘      ▼              │
+ *   nothing to run, │                          │ failed or            MarkDeferred ─────┘
+ *   or claim lost   ▼                          │ unfinished
+ *               Releasing ◄────────────────────┘
  * </pre>
  *
- * <p>Each step follows from the rows that are known, so a poll may end after any step, and the next one goes on from what is stored.
+ * <p>A failure of the store also leads from Choosing and Releasing to Idle. {@link #beginPoll} leads to Choosing from
+ * every state that has no slot to mark. Each step follows from the rows that are known, so a poll may end after any
+ * step, and the next poll continues from what is stored.
  */
 public final class SlotKernel {
     /** The token of a node that does not lead, or may not run the job now. */
     public static final long NO_TOKEN = 0;
 
-    private static final Duration FIRST_RETRY = Duration.ofSeconds(1);
-    private static final Duration LAST_RETRY = Duration.ofMinutes(1);
     private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
 
     private final DueSlots slots;
@@ -37,58 +53,80 @@ public final class SlotKernel {
     private final KnownRows rows = new KnownRows();
     private final SlotGaps gaps;
     private final ScheduleChange scheduleChange;
-    private final LargerToken largerToken = new LargerToken();
+    private final TokenConflict tokenConflict = new TokenConflict();
 
-    private JobSettings settings;
-    /** The time of the poll. Slots that become due meanwhile are left to the next: a job that is due each millisecond would never end. */
-    private Instant now;
+    private final UnconfirmedClaims unconfirmed = new UnconfirmedClaims();
+    private final Backoff backoff = new Backoff();
 
-    private Phase phase = Phase.OVER;
-    /** The oldest slot that this poll catches up, once that is computed. */
-    private @Nullable Instant oldestDue;
-    /** The slot whose work begins next or is in progress. */
-    private @Nullable Work taken;
-    /** A slot whose work has ended, but which is not stored as done yet. */
-    private @Nullable Work finished;
-    /** Takes without an answer, whose work has not begun: the last one, and one before it that the row has shown. It may have either. */
-    private final List<Work> unanswered = new ArrayList<>();
+    private State state = new Idle();
+    private Poll poll;
 
-    private @Nullable Instant ahead;
-    private @Nullable Pause pause;
-    private @Nullable Failure failure;
-    /** The host has heard of the missed slots before this one. */
-    private Instant missedBefore = Instant.MIN;
+    /** Skipped slots before this time have been reported already. */
+    private Instant reportedUntil = Instant.MIN;
 
-    private enum Phase {
-        CHOOSING,
-        /** Tells the store what this node still owes it, also after the leadership has ended. */
-        SETTLING,
-        OVER
+    /** The states of the diagram above. */
+    sealed interface State {
+        /** No poll has begun yet, or a failure of the store has ended the last one. */
+        record Idle() implements State {}
+
+        /** Reads rows, acquires the run lock, and claims the next due slot. */
+        record Choosing() implements State {}
+
+        /** A slot is claimed. Its work runs even if the leadership has ended meanwhile. */
+        record Working(Work work) implements State {}
+
+        /** The work has ended, and its slot must be marked as done. */
+        record MarkingDone(Work work) implements State {}
+
+        /** The store failed before it confirmed that the slot is done. The next poll marks the slot first. */
+        record MarkDeferred(Work work) implements State {}
+
+        /** Releases a claim whose work never started, and then the run lock. This needs no leadership. */
+        record Releasing() implements State {}
+    }
+
+    /** The inputs and findings of one poll. */
+    private static final class Poll {
+        final JobSettings settings;
+
+        /** Fixed for the whole poll. Otherwise the poll of a job that is due each millisecond would never end. */
+        final Instant now;
+
+        /** The oldest slot that this poll catches up; null until it has been computed. */
+        @Nullable
+        Instant oldestDue;
+
+        /** The value of {@link SlotKernel#blockingFutureSlot}. */
+        @Nullable
+        Instant blockingFutureSlot;
+
+        Poll(JobSettings settings, Instant now) {
+            this.settings = settings;
+            this.now = now;
+        }
     }
 
     /** How the work of a slot has ended. */
     public enum Outcome {
-        /** It is over, with or without an exception, and its slot is to be marked as done. */
+        /** The work returned or threw an exception. The kernel must mark the slot as done. */
         ENDED,
-        /** Its transaction has marked the slot as done. */
+        /** The work's own transaction has marked the slot as done. */
         COMMITTED,
-        /** It was cut off, or its transaction did not take the slot. The next poll sees what is stored. */
+        /** The work was interrupted, or its transaction did not commit the slot. The next poll reads what is stored. */
         UNFINISHED,
-        /** It must be repeated, after a pause. */
+        /** The work failed and must be retried after a delay. */
         FAILED
     }
 
-    /** A time in which this leader has nothing to do. Only a newer one could change the last slot, so the store need not be read. */
-    private record Pause(long token, Instant from, @Nullable Instant until) {}
-
-    /** A slot that holds up the later ones, and the pause before its next attempt. */
-    public record Failure(Run run, Duration pause) {}
-
-    /** Creates the kernel of a job that has no slots before this moment, if it is new. */
+    /**
+     * Creates the kernel.
+     *
+     * @param createdAt a job that is new in the store has no slots before this time
+     * @param removed the rules that a test switches off; empty in production
+     */
     public SlotKernel(DueSlots slots, Instant createdAt, RunLock lock, JobNotices notices, Set<JobRule> removed) {
         this.slots = slots;
         this.createdAt = createdAt;
-        this.now = createdAt;
         this.lock = lock;
         this.notices = notices;
         this.removed = removed;
@@ -97,13 +135,13 @@ public final class SlotKernel {
     }
 
     /** Begins a poll at this time of the wall clock. */
-    public void beginPoll(JobSettings newSettings, Instant time) {
-        settings = newSettings;
-        now = time;
-        phase = Phase.CHOOSING;
-        oldestDue = null;
-        taken = null;
-        ahead = null;
+    public void beginPoll(JobSettings settings, Instant time) {
+        poll = new Poll(settings, time);
+        if (state instanceof MarkDeferred deferred) {
+            state = new MarkingDone(deferred.work());
+        } else if (!(state instanceof MarkingDone)) {
+            state = new Choosing();
+        }
         gaps.setPaused(false);
         lock.abandon();
     }
@@ -111,272 +149,279 @@ public final class SlotKernel {
     /**
      * Returns the next step of the poll, or null at its end.
      *
-     * @param token that of this node's leadership at this moment, or {@link #NO_TOKEN}
+     * @param token the fencing token of this node's current leadership, or {@link #NO_TOKEN}
      * @param millis the time of a monotonic clock
      */
     public @Nullable Step next(long token, long millis) {
-        if (phase == Phase.OVER) {
+        if (state instanceof Idle || state instanceof MarkDeferred) {
             return null;
         }
-        Step step = gaps.store();
-        if (step != null || taken != null) {
-            return step != null ? step : taken;
-        } else if (finished != null) {
-            return markDone(finished);
+        Step step = gaps.nextWrite();
+        if (step != null) {
+            return step;
+        } else if (state instanceof Working working) {
+            return working.work();
+        } else if (state instanceof MarkingDone marking) {
+            return markDone(marking.work());
         }
-        if (lock.hasChangedHands() && !removed.contains(JobRule.OWN_ONLY_UNDER_OWN_LOCK)) {
-            unanswered.clear();
-            rows.forget(); // a take on what was read before could not be told from the other holder's
+        if (lock.checkAndClearOtherHolder() && !removed.contains(JobRule.OWN_ONLY_UNDER_OWN_LOCK)) {
+            unconfirmed.clear();
+            rows.forget(); // the other lock holder may have changed them
         }
-        step = phase == Phase.CHOOSING ? choose(token, millis) : null;
+        step = state instanceof Choosing ? chooseSlot(token, millis) : null;
         if (step == null) {
-            phase = Phase.SETTLING;
-            step = giveBack(millis);
+            state = new Releasing();
+            step = releaseUnstartedClaim(millis);
         }
         return step == null ? lock.release() : step;
     }
 
-    /** Whether the next step depends on the token. A slot that is taken runs and is closed whoever leads. */
+    /**
+     * Returns whether the next step depends on the token. Once a slot is claimed, it is run and marked whoever leads.
+     */
     public boolean needsToken() {
-        return phase == Phase.CHOOSING && taken == null && finished == null;
+        return state instanceof Choosing;
     }
 
-    /** The last step got no answer. That ends the poll, unless a slot is taken: its gap can wait for the next poll. */
+    /**
+     * Records that the store did not answer the last step. This ends the poll, unless a slot is claimed: then the step
+     * was only storing a gap, which can wait for the next poll.
+     */
     public void storeFailed() {
         gaps.setPaused(true);
         lock.storeFailed();
-        if (taken == null) {
-            phase = Phase.OVER;
+        if (!(state instanceof Working)) {
+            if (state instanceof MarkingDone marking) {
+                state = new MarkDeferred(marking.work());
+            } else if (!(state instanceof MarkDeferred)) {
+                state = new Idle();
+            }
             lock.abandon();
         }
     }
 
-    /** The work of the last step has ended after this time. */
+    /** Records how the work of the last step has ended, and how long it took. */
     public void workEnded(Outcome outcome, Duration time) {
-        Work work = taken;
-        taken = null;
+        Work work = ((Working) state).work();
         rows.forget();
         if (outcome == Outcome.ENDED || (outcome == Outcome.FAILED && removed.contains(JobRule.FAILURE_LEAVES_OPEN))) {
-            finished = work;
+            state = new MarkingDone(work);
         } else if (outcome == Outcome.FAILED) {
-            Duration longer = failure == null ? FIRST_RETRY : failure.pause().multipliedBy(2);
-            failure = new Failure(work.run(), longer.compareTo(LAST_RETRY) < 0 ? longer : LAST_RETRY);
-            pause = new Pause(work.run().token(), now, now.plus(time).plus(failure.pause()));
-            phase = Phase.SETTLING;
+            backoff.recordFailure(work.run(), poll.now, time);
+            state = new Releasing();
         } else if (outcome == Outcome.UNFINISHED) {
-            phase = Phase.SETTLING;
-        } else if (settings.mode() == Mode.IN_TRANSACTION) {
-            storeGapOf(work);
+            state = new Releasing();
+        } else {
+            state = new Choosing();
+            if (poll.settings.mode() == Mode.IN_TRANSACTION) {
+                storeGapOf(work);
+            }
         }
     }
 
-    /** Returns the slot that this leader has to try again; null if there is none. */
-    public @Nullable Failure failure() {
-        return failure;
+    /** Returns the failed slot that this leader must retry before any later one, or null. */
+    public @Nullable Instant failedSlot() {
+        return backoff.failedSlot();
     }
 
-    /** Returns the last slot if this poll has found it far in the future, with no slot to run before it; otherwise null. */
-    public @Nullable Instant ahead() {
-        return ahead;
+    /**
+     * Returns the last claimed slot if it lies far in the future and no slot can run before it; otherwise null. This
+     * happens when a clock is, or was, wrong.
+     */
+    public @Nullable Instant blockingFutureSlot() {
+        return poll.blockingFutureSlot;
     }
 
-    /** Whether the last slot has a larger token than this leader. */
-    public boolean isRefused() {
-        return largerToken.isRefused();
+    /** Returns whether the last slot was claimed under a larger token than this leader has. */
+    public boolean hasTokenConflict() {
+        return tokenConflict.hasTokenConflict();
     }
 
-    private @Nullable Step choose(long token, long millis) {
+    /** Returns the next step in the state Choosing, or null if there is nothing to run. */
+    private @Nullable Step chooseSlot(long token, long millis) {
         if (token == NO_TOKEN) {
-            largerToken.reset();
-            failure = null;
+            tokenConflict.reset();
+            backoff.clearFailure();
             return null;
-        } else if (isPaused(token)) {
+        } else if (backoff.isPaused(token, poll.now)) {
             return null;
         } else if (rows.lacks(RowKey.LAST)) {
             return rows.read(RowKey.LAST);
         }
         Run last = (Run) rows.get(RowKey.LAST);
-        if (last == null || (last.token() == 0 && last.slot().isAfter(now))) {
-            // a new job, or one that a node created whose clock was ahead
-            return write(RowKey.LAST, last, new Run(last == null ? deployed() : now, 0, true), () -> {});
-        } else if (!last.slot().isAfter(now) || last.token() > token || !(last.done() || settings.repeats())) {
-            return goOnAfter(RowKey.LAST, token, millis);
+        if (last == null || (last.token() == 0 && last.slot().isAfter(poll.now))) {
+            // The job is new, or was created by a node whose clock was ahead.
+            return write(RowKey.LAST, last, new Run(last == null ? deployedAt() : poll.now, 0, true), () -> {});
+        } else if (!last.slot().isAfter(poll.now)
+                || last.token() > token
+                || !(last.done() || poll.settings.repeats())) {
+            return claimNextSlot(RowKey.LAST, token, millis);
         }
-        // taken by a node whose clock was ahead, or this clock is behind
-        Step read = gaps.read();
-        RowKey gap = read == null ? gaps.at(now) : null;
-        ahead = read == null && gap == null && last.slot().isAfter(now.plus(FAR_AHEAD)) ? last.slot() : null;
-        return gap == null ? read : goOnAfter(gap, token, millis);
+        // The last slot is in the future: its leader's clock was ahead, or this clock is behind.
+        Step read = gaps.nextRead();
+        RowKey gap = read == null ? gaps.findGapAt(poll.now) : null;
+        poll.blockingFutureSlot =
+                read == null && gap == null && last.slot().isAfter(poll.now.plus(FAR_AHEAD)) ? last.slot() : null;
+        return gap == null ? read : claimNextSlot(gap, token, millis);
     }
 
-    private boolean isPaused(long token) {
-        return pause != null
-                && pause.token() == token
-                && !now.isBefore(pause.from())
-                && (pause.until() == null || now.isBefore(pause.until()));
+    private Instant deployedAt() {
+        return createdAt.isAfter(poll.now) ? poll.now : createdAt;
     }
 
-    private Instant deployed() {
-        return createdAt.isAfter(now) ? now : createdAt;
-    }
-
-    private @Nullable Step goOnAfter(RowKey key, long token, long millis) {
+    /** Returns the next step towards claiming the slot after the one in this row, or null if none can run now. */
+    private @Nullable Step claimNextSlot(RowKey key, long token, long millis) {
         Run last = (Run) rows.get(key);
         if (last.token() > token && !removed.contains(JobRule.TOKENS_RISE)) {
-            refuse(last, token);
+            handleLargerToken(last, token);
             return null;
         }
-        largerToken.reset();
+        tokenConflict.reset();
         if (!last.done()) {
-            return resume(key, last, token, millis);
+            return resolveOpenSlot(key, last, token, millis);
         }
-        failure = null;
-        Step step = scheduleChange.find(token, deployed(), now, settings.hasFormerName(), () -> tellOfGivenUp(last));
+        backoff.clearFailure();
+        Step step = scheduleChange.find(
+                token, deployedAt(), poll.now, poll.settings.hasFormerName(), () -> reportScheduleChangeLoss(last));
         if (step != null) {
             return step;
         }
         Instant from = last.slot().isAfter(scheduleChange.since()) ? last.slot() : scheduleChange.since();
         Instant due = firstDue(from);
-        if (due == null || due.isAfter(now)) {
-            pause = new Pause(token, now, due);
+        if (due == null || due.isAfter(poll.now)) {
+            backoff.pause(token, poll.now, due);
             return null;
-        } else if (!isLocked()) {
-            return lock.acquire(settings.limitMillis(), millis);
+        } else if (!holdsLock()) {
+            return lock.acquire(poll.settings.limitMillis(), millis);
         }
-        tellOfMissed(from, due);
-        return take(last, new Work(key, last, new Run(due, token, false)));
+        reportSkippedSlots(from, due);
+        return claim(last, new Work(key, last, new Run(due, token, false)));
     }
 
-    /** The old schedule is unknown, so its slots since the last one cannot run. Those of the new one are counted in their place. */
-    private void tellOfGivenUp(Run last) {
-        if (settings.mode() == Mode.EXACTLY_ONCE && last.slot().isBefore(deployed())) {
-            notices.givenUp(last.slot(), deployed(), slots.countBetween(last.slot(), deployed()));
+    /**
+     * Reports the slots that an exactly-once job loses when its schedule changes. The old schedule is not stored, so
+     * they are counted by the new one.
+     */
+    private void reportScheduleChangeLoss(Run last) {
+        if (poll.settings.mode() == Mode.EXACTLY_ONCE && last.slot().isBefore(deployedAt())) {
+            notices.lostToScheduleChange(last.slot(), deployedAt(), slots.countBetween(last.slot(), deployedAt()));
         }
     }
 
-    private boolean isLocked() {
-        return lock.isHeld() || removed.contains(JobRule.LOCK_BEFORE_TAKE);
+    private boolean holdsLock() {
+        return lock.isHeld() || removed.contains(JobRule.LOCK_BEFORE_CLAIM);
     }
 
     /** Returns the first slot after this moment that is not too old to catch up. It may not be due yet. */
     private @Nullable Instant firstDue(Instant from) {
         Instant next = slots.next(from);
-        if (next == null || next.isAfter(now)) {
+        if (next == null || next.isAfter(poll.now)) {
             return next;
-        } else if (oldestDue == null) {
-            oldestDue = slots.newest(from, now, settings.catchUp()).get(0);
+        } else if (poll.oldestDue == null) {
+            poll.oldestDue =
+                    slots.newest(from, poll.now, poll.settings.catchUp()).get(0);
         }
-        return next.isAfter(oldestDue) ? next : oldestDue;
+        return next.isAfter(poll.oldestDue) ? next : poll.oldestDue;
     }
 
-    /** Tells of each slot once, although the attempt to take the next one may fail and be repeated. */
-    private void tellOfMissed(Instant from, Instant next) {
-        boolean isRepeated = missedBefore.isAfter(from) && !missedBefore.isAfter(next);
-        Instant after = isRepeated ? missedBefore.minusMillis(1) : from;
+    /** Reports each skipped slot only once, even if the claim that follows fails and is retried. */
+    private void reportSkippedSlots(Instant from, Instant next) {
+        boolean isRepeated = reportedUntil.isAfter(from) && !reportedUntil.isAfter(next);
+        Instant after = isRepeated ? reportedUntil.minusMillis(1) : from;
         int missed = slots.countBetween(after, next);
         if (missed > 0) {
-            missedBefore = next;
+            reportedUntil = next;
             notices.dropped(slots.next(after), next, missed);
         }
     }
 
-    private void refuse(Run last, long token) {
-        failure = null;
-        Instant late = LargerToken.lateAt(last, slots, now);
-        if (settings.waitsUntilLate() && now.isBefore(late) && !removed.contains(JobRule.OUTBID_ONLY_WHEN_LATE)) {
-            pause = new Pause(token, now, late);
-        } else if (settings.waitsUntilLate() || largerToken.hasLasted(last.token())) {
+    private void handleLargerToken(Run last, long token) {
+        backoff.clearFailure();
+        Instant late = TokenConflict.lateAt(last, slots, poll.now);
+        if (poll.settings.waitsUntilLate()
+                && poll.now.isBefore(late)
+                && !removed.contains(JobRule.OUTBID_ONLY_WHEN_LATE)) {
+            backoff.pause(token, poll.now, late);
+        } else if (poll.settings.waitsUntilLate() || tokenConflict.recordAndCheckPersistent(last.token())) {
             notices.needsTokenAbove(last.token(), token);
         }
     }
 
-    /** Takes an open slot again, or closes it without its work. */
-    private @Nullable Step resume(RowKey key, Run open, long token, long millis) {
-        Work own = unansweredIn(key, open);
+    /** Claims an open slot again, or marks it as done without running it. */
+    private @Nullable Step resolveOpenSlot(RowKey key, Run open, long token, long millis) {
+        Work own = unconfirmed.find(key, open);
         Run again = new Run(open.slot(), token, false);
-        if (!isLocked()) {
-            Step step = lock.acquire(settings.limitMillis(), millis);
+        if (!holdsLock()) {
+            Step step = lock.acquire(poll.settings.limitMillis(), millis);
             if (step instanceof Step.Replace && own == null) {
                 rows.forget(); // the earlier run may have closed its slot before it released the lock
             }
             return step;
         } else if (own != null) {
-            return take(open, new Work(key, own.before(), again));
+            return claim(open, new Work(key, own.before(), again));
         }
-        boolean isTooOld = settings.mode() == Mode.EXACTLY_ONCE
-                && slots.newest(open.slot(), now, settings.catchUp()).size() == settings.catchUp();
-        boolean isRepeated = (settings.repeats() && !isTooOld) || removed.contains(JobRule.ONLY_OWN_OPEN_SLOT);
-        if (!isRepeated || failure == null) {
-            notices.foundOpen(open, isRepeated);
+        boolean isTooOld = poll.settings.mode() == Mode.EXACTLY_ONCE
+                && slots.newest(open.slot(), poll.now, poll.settings.catchUp()).size() == poll.settings.catchUp();
+        boolean isRepeated = (poll.settings.repeats() && !isTooOld) || removed.contains(JobRule.ONLY_OWN_OPEN_SLOT);
+        if (!isRepeated || backoff.failedSlot() == null) {
+            notices.foundOpenSlot(open, isRepeated);
         }
         return isRepeated
-                ? take(open, new Work(key, open, again))
+                ? claim(open, new Work(key, open, again))
                 : write(key, open, again.asDone(), () -> notices.missed(1));
     }
 
-    private Step take(Run stored, Work work) {
-        if (settings.mode() == Mode.IN_TRANSACTION) {
-            taken = work;
+    private Step claim(Run stored, Work work) {
+        if (poll.settings.mode() == Mode.IN_TRANSACTION) {
+            state = new Working(work);
             return work;
         }
-        Work shown = unansweredIn(work.key(), stored);
-        unanswered.removeIf(other -> !other.equals(shown) || other.equals(work));
-        unanswered.add(work);
+        unconfirmed.add(work, stored);
         return rows.replace(work.key(), stored, work.run(), isWritten -> {
-            unanswered.clear();
-            if (isWritten || removed.contains(JobRule.TAKE_BEFORE_WORK)) {
-                taken = work;
+            unconfirmed.clear();
+            if (isWritten || removed.contains(JobRule.CLAIM_BEFORE_WORK)) {
+                state = new Working(work);
                 storeGapOf(work);
             } else {
-                phase = Phase.SETTLING;
+                state = new Releasing();
             }
         });
     }
 
-    /**
-     * Returns the unanswered take that has this value. Another node with the same token could have written it too, but only under the
-     * lock: so the row must be read first, and the lock be taken afterwards.
-     */
-    private @Nullable Work unansweredIn(RowKey key, Run stored) {
-        return unanswered.stream()
-                .filter(take -> take.key().equals(key) && take.run().equals(stored))
-                .findFirst()
-                .orElse(null);
-    }
-
+    /** Starts to store a gap if this claim has skipped slots. */
     private void storeGapOf(Work work) {
         Instant next = slots.next(work.before().slot());
         if (next != null && next.isBefore(work.run().slot())) {
-            gaps.leftBy(work);
+            gaps.setPendingClaim(work);
         }
     }
 
     private Step markDone(Work work) {
         return rows.replace(work.key(), work.run(), work.run().asDone(), isWritten -> {
-            finished = null;
+            state = new Choosing();
             if (!isWritten) {
                 notices.endedLate(work.run());
             }
         });
     }
 
-    /** Gives back a slot that was never begun, so that the next leader runs it. */
-    private @Nullable Step giveBack(long millis) {
-        unanswered.removeIf(take -> !rows.lacks(take.key()) && !take.run().equals(rows.get(take.key())));
-        if (unanswered.isEmpty()) {
+    /** Undoes an unconfirmed claim, whose work never started, so that the next leader runs the slot. */
+    private @Nullable Step releaseUnstartedClaim(long millis) {
+        unconfirmed.discardDisproved(rows);
+        Work work = unconfirmed.oldest();
+        if (work == null) {
             return null;
         }
-        Work work = unanswered.get(0);
         if (rows.lacks(work.key())) {
             lock.abandon();
             return rows.read(work.key());
         }
         if (lock.isHeld()) {
-            return rows.replace(work.key(), work.run(), work.before(), isWritten -> unanswered.clear());
+            return rows.replace(work.key(), work.run(), work.before(), isWritten -> unconfirmed.clear());
         }
-        Step step = lock.acquire(settings.limitMillis(), millis);
+        Step step = lock.acquire(poll.settings.limitMillis(), millis);
         if (step == null) {
-            unanswered.clear(); // the slot is the other holder's now
+            unconfirmed.clear(); // the current lock holder decides about the slot
         }
         return step;
     }

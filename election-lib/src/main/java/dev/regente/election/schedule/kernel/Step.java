@@ -5,14 +5,22 @@ import dev.regente.election.schedule.kernel.Row.Run;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** What the host must do next. A call of the store that fails gets no answer: the host tells the kernel by {@code storeFailed}. */
+/**
+ * An action that a kernel asks its host to carry out. If a call of the store fails, the host calls the kernel's
+ * {@code storeFailed} instead of the step's {@code answer}.
+ */
 public sealed interface Step {
     /** Reads a row. The answer is null if there is none. */
     record Read(RowKey key, Consumer<@Nullable Row> answer) implements Step {}
 
-    /** Replaces a row if it is still the expected one. The answer says whether it was. */
+    /** Replaces a row if it still equals {@code expected} (compare-and-set). The answer is whether it was replaced. */
     record Replace(RowKey key, @Nullable Row expected, Row next, Consumer<Boolean> answer) implements Step {}
 
-    /** Does the work of a slot, which has replaced {@code before} in this row, and calls {@link SlotKernel#workEnded}. */
+    /**
+     * Runs the application's work for a slot. The host then calls {@link SlotKernel#workEnded}.
+     *
+     * @param before the content of the row before the claim
+     * @param run the claim
+     */
     record Work(RowKey key, Run before, Run run) implements Step {}
 }

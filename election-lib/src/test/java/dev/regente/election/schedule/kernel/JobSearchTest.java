@@ -45,7 +45,7 @@ class JobSearchTest {
         "PLAIN, 1, false, true, 0, 1, 2, ONLY_OWN_OPEN_SLOT",
         "PLAIN, 2, true, false, 1, 0, 2, OWN_ONLY_UNDER_OWN_LOCK",
         "EXACTLY_ONCE, 10000, false, false, 2, 1, 1, FAILURE_LEAVES_OPEN",
-        "EXACTLY_ONCE, 10000, true, false, 1, 0, 2, LOCK_BEFORE_TAKE"
+        "EXACTLY_ONCE, 10000, true, false, 1, 0, 2, LOCK_BEFORE_CLAIM"
     })
     void promisesHoldInEveryState(
             Mode mode,

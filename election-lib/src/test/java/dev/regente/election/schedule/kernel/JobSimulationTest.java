@@ -28,7 +28,7 @@ class JobSimulationTest {
                 all.add(new Setup(Mode.PLAIN, true, 2, 2, group, skews));
                 all.add(new Setup(Mode.IN_TRANSACTION, false, 1, 2, group, skews));
                 all.add(new Setup(Mode.EXACTLY_ONCE, false, 2, 2, group, skews));
-                all.add(new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MOST_COUNTED, 2, group, skews));
+                all.add(new Setup(Mode.EXACTLY_ONCE, false, DueSlots.MAX_COUNTED, 2, group, skews));
             }
         }
         return all;
@@ -64,11 +64,11 @@ class JobSimulationTest {
     /** {@link JobSearchTest} finds the rare case of the remaining rule. */
     @ParameterizedTest
     @CsvSource({
-        "TAKE_BEFORE_WORK, a slot begins twice",
+        "CLAIM_BEFORE_WORK, a slot begins twice",
         "TOKENS_RISE, a token decreases",
         "ONLY_OWN_OPEN_SLOT, a slot begins twice",
         "GAP_ENDS, a slot begins twice",
-        "LOCK_BEFORE_TAKE, two runs overlap",
+        "LOCK_BEFORE_CLAIM, two runs overlap",
         "HEARTBEAT_CHANGES_ROW, two runs overlap",
         "LIMIT_OF_HOLDER, two runs overlap",
         "FAILURE_LEAVES_OPEN, a slot is lost",

@@ -15,23 +15,25 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The kernels of one job on a few nodes, their store, and everything that can happen to them, in virtual time. A second of the wall clock
- * is a millisecond of the monotonic one, so that small silence limits keep a search small. A leader never learns that it was replaced,
- * unless that is chosen. A call of the store that fails has taken effect before, or never does.
+ * A simulation of one job in virtual time: its kernels on a few nodes, their store, and all faults that can hit them.
+ * One second of the wall clock is one millisecond of the monotonic clock, so that small silence limits keep a search
+ * small. A replaced leader keeps its token until a move takes it away. A failed call of the store either took effect
+ * before it failed, or never does.
  */
 final class JobWorld {
     static final int START = 100;
 
     /**
-     * What is checked.
+     * The configuration of the simulated job.
      *
      * @param period of the schedule, in seconds
-     * @param movesToGroup whether the last node leads an election of its own, whose tokens may equal those of the others
+     * @param movesToGroup whether the last node leads an election of its own, whose tokens may equal those of the
+     *     others
      * @param skews the errors that a clock can have, in seconds
      */
     record Setup(Mode mode, boolean repeats, int catchUp, int period, boolean movesToGroup, List<Integer> skews) {}
 
-    /** How much may happen. Pauses, crashes, lost messages, failed work and wrong clocks are faults. */
+    /** The limits of a run. Pauses, crashes, lost messages, failed work and wrong clocks count as faults. */
     record Bounds(int nodes, int seconds, int elections, int faults) {}
 
     enum Kind {
@@ -77,7 +79,7 @@ final class JobWorld {
     private int faults;
     private int processes;
     private long lastToken = 1;
-    private long tokenOfLastTake;
+    private long tokenOfLastClaim;
     /** The node that is in the middle of a poll and not paused; or null. */
     private Node active;
 
@@ -92,7 +94,7 @@ final class JobWorld {
         long token;
         int skew;
         boolean isPolling;
-        /** What the process has seen before its next step. It may be paused in between. */
+        /** The token that the process read before its next step. It may be stale after a pause. */
         long seenToken;
 
         int seenTime;
@@ -235,7 +237,7 @@ final class JobWorld {
                     new JobSettings(
                             setup.mode(), setup.repeats(), setup.catchUp(), node.limit, false, node.leadsGroup()),
                     Instant.ofEpochSecond(time + node.skew));
-            look(node);
+            readTokenAndTime(node);
         }
     }
 
@@ -251,7 +253,7 @@ final class JobWorld {
         node.lastHeartbeat = 0;
     }
 
-    private void look(Node node) {
+    private void readTokenAndTime(Node node) {
         node.seenToken = node.token;
         node.seenTime = time;
     }
@@ -273,7 +275,7 @@ final class JobWorld {
             }
             node.kernel.storeFailed();
         }
-        look(node);
+        readTokenAndTime(node);
     }
 
     private boolean replace(Node node, RowKey key, Row expected, Row next) {
@@ -300,9 +302,9 @@ final class JobWorld {
         node.work = work;
         active = null;
         Begin first = begun.put(work.run().slot(), new Begin(work.run().token(), node.wasSilent));
-        // The known limit of a move: both elections have the same token, one leader is paused beyond its silence limit
-        // just before
-        // a take, and the other takes that write for its own, whose request was lost.
+        // A known limit while a job moves into a group: both elections have the same token, one leader is paused beyond
+        // its silence limit just before its claim, and the other leader mistakes that claim for its own, whose request
+        // was lost.
         boolean isKnownLimit = first != null
                 && setup.movesToGroup()
                 && first.token() == work.run().token()
@@ -311,10 +313,10 @@ final class JobWorld {
         for (Node other : nodes) {
             check(other == node || other.work == null || other.wasSilent || node.wasSilent, "two runs overlap");
         }
-        // a run that was silent may begin long after its take; in a transaction, the take comes with the commit
+        // A paused run may begin long after its claim. In a transaction, the claim comes only with the commit.
         if (work.key().equals(RowKey.LAST) && !node.wasSilent && setup.mode() != Mode.IN_TRANSACTION) {
-            check(work.run().token() >= tokenOfLastTake, "a token decreases");
-            tokenOfLastTake = work.run().token();
+            check(work.run().token() >= tokenOfLastClaim, "a token decreases");
+            tokenOfLastClaim = work.run().token();
         }
     }
 
@@ -334,11 +336,11 @@ final class JobWorld {
         node.work = null;
         node.kernel.workEnded(outcome, Duration.ZERO);
         active = node;
-        look(node);
+        readTokenAndTime(node);
     }
 
-    private boolean givesUpNone() {
-        return setup.mode() == Mode.EXACTLY_ONCE && setup.catchUp() == DueSlots.MOST_COUNTED;
+    private boolean mustRunEverySlot() {
+        return setup.mode() == Mode.EXACTLY_ONCE && setup.catchUp() == DueSlots.MAX_COUNTED;
     }
 
     private void commit(Instant slot) {
@@ -348,7 +350,7 @@ final class JobWorld {
         boolean isInOrder = committed.size() == 1
                 ? slot.getEpochSecond() <= START + setup.period()
                 : slot.equals(slots.next(committed.get(committed.size() - 2)));
-        check(!givesUpNone() || isInOrder, "a slot is lost");
+        check(!mustRunEverySlot() || isInOrder, "a slot is lost");
     }
 
     private void finishPoll(Node node) {
@@ -363,7 +365,7 @@ final class JobWorld {
         } while (node.isPolling);
     }
 
-    /** Lets all nodes die but a new leader with the right time, which must then get to the present slot. */
+    /** Ends the faults, and checks that a new leader with the correct time reaches the current slot. */
     void recover() {
         Node leader = nodes.get(0);
         long highest = nodes.stream().mapToLong(node -> node.token).max().orElse(0);

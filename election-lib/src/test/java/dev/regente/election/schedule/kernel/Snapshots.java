@@ -3,6 +3,7 @@ package dev.regente.election.schedule.kernel;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -10,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Copies and compares a world with its kernels, field by field, so that the search cannot overlook a new field. */
+/**
+ * Copies and fingerprints a {@link JobWorld} by reflection, so that the search cannot overlook a new field of a kernel.
+ */
 final class Snapshots {
-    /** No fields for a type whose objects never change. */
+    /** The fields to copy, by class. The list is empty for immutable types. */
     private static final ClassValue<List<Field>> FIELDS = new ClassValue<>() {
         @Override
         protected List<Field> computeValue(Class<?> type) {
@@ -105,6 +108,8 @@ final class Snapshots {
             addAll(run.slot(), run.token(), run.done());
         } else if (value instanceof Row.Lock lock) {
             addAll(lock.limitMillis(), lock.holder(), lock.heartbeats(), lock.released());
+        } else if (value instanceof SlotKernel.State) {
+            addState((Record) value);
         } else if (value instanceof Step.Work work) {
             addAll(work.key(), work.before(), work.run());
         } else if (value == null || FIELDS.get(value.getClass()).isEmpty()) {
@@ -116,6 +121,14 @@ final class Snapshots {
             for (Field field : FIELDS.get(value.getClass())) {
                 add(field.get(value));
             }
+        }
+    }
+
+    /** Adds the type as well, because records of different types with equal components have the same hash code. */
+    private void addState(Record state) throws ReflectiveOperationException {
+        add(state.getClass().getName());
+        for (RecordComponent component : state.getClass().getRecordComponents()) {
+            add(component.getAccessor().invoke(state));
         }
     }
 
