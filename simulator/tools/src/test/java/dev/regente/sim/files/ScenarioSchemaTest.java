@@ -80,19 +80,14 @@ class ScenarioSchemaTest {
 
     /** Adds the meaning of each key, which the page on the format has. */
     private static void describeKeys(JsonNode declared) throws IOException {
-        JsonNode block = declared;
         String page = document("simulator/scenario-format.md");
-        for (String line : page.substring(0, page.indexOf("\n###")).lines().toList()) {
+        for (String line :
+                page.substring(0, page.indexOf("\n## Latencies")).lines().toList()) {
             String[] cells = line.split(" \\| ");
-            Matcher begin = Pattern.compile("\\| `(\\w+)`: `.*").matcher(cells[0]);
-            if (begin.matches()) {
-                block = declared.at("/properties/" + begin.group(1));
-            } else if (line.startsWith("## Faults")) {
-                block = declared.at("/properties/faults/items");
-            }
-            Matcher names = Pattern.compile("`([a-z-]+)").matcher(cells[0]);
+            Matcher names = Pattern.compile("`([a-z.-]+)").matcher(cells[0]);
             while (line.startsWith("| `") && names.find()) {
-                if (block.at("/properties/" + names.group(1)) instanceof ObjectNode key) {
+                String pointer = "/properties/" + names.group(1).replace(".", "/properties/");
+                if (declared.at(pointer) instanceof ObjectNode key) {
                     String meaning = cells[cells.length - 1].replaceAll("\\[([^]]*)]\\([^)]*\\)|`| \\|$", "$1");
                     key.put("description", meaning);
                 }
@@ -126,7 +121,8 @@ class ScenarioSchemaTest {
                 List.of("", "cluster", "network", "clocks", "storage", "workload", "faults/items", "expect")) {
             JsonNode keys = schema.at((block.isEmpty() ? "" : "/properties/" + block) + "/properties");
             assertThat(keys).as(block).isNotEmpty();
-            keys.fieldNames().forEachRemaining(words::add);
+            String prefix = List.of("", "faults/items", "expect").contains(block) ? "" : block + ".";
+            keys.fieldNames().forEachRemaining(key -> words.add(prefix + key));
         }
         for (Fault.Chaos kind : Fault.Chaos.values()) {
             words.add(kind.toString());
