@@ -100,8 +100,18 @@ public final class BullyNominator implements Nominator {
             return;
         }
         unanswered.addAll(higher);
-        node.startTimer(ANSWER, node.deadlines().answerNanos());
+        node.startTimer(ANSWER, okDeadlineNanos());
         higher.forEach(each -> node.send(each, new Election(preVote.number())));
+    }
+
+    /**
+     * Returns how long to wait for an OK. On slow links that is two round trips, because a higher node holds its own pre-vote before
+     * it answers. If this node campaigned earlier, the two would ask for the same term and could defeat each other again and again.
+     * Without {@code staggers} the deadline is that of release 0.5.0, so that its recorded runs replay.
+     */
+    private long okDeadlineNanos() {
+        boolean allowsForPreVote = node.deadlines().isSlow() && node.settings().staggers();
+        return (allowsForPreVote ? 2 : 1) * node.deadlines().answerNanos();
     }
 
     private void startCampaign() {

@@ -7,11 +7,14 @@ import dev.regente.sim.property.Assumptions;
 import dev.regente.sim.scenario.Assumption;
 import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.yaml.ScenarioYaml;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** L1 on steadily slow links and disks: consecutive seeds of {@link SteadyScenarios}, and the edge itself. */
 @Tag("slow")
@@ -27,6 +30,45 @@ class SteadyLatencyTest {
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "tokens", seed));
             SteadyScenarios.check(SteadyScenarios.draw(algorithm, "leased", seed));
         }
+    }
+
+    /**
+     * Rivals meet most often in the first election, where nobody takes turns, and when a round trip nearly fills the timeout. Whether
+     * they keep defeating each other depends on their random back-offs, so each cluster needs many seeds.
+     */
+    @ParameterizedTest
+    @CsvSource({"bully, tokens", "bully, leased", "ring, tokens", "ring, leased"})
+    void rivalsStopDefeatingEachOtherWhenRoundTripsNearlyFillTheTimeout(String algorithm, String safety) {
+        int seeds = LONG ? 200 : 4;
+        for (int nodes : List.of(3, 4, 5, 6)) {
+            for (String latency : List.of("140ms", "200ms", "229ms")) {
+                for (String sync : List.of("1ms", "120ms")) {
+                    Scenario scenario = rivals(algorithm, safety, nodes, latency, sync);
+                    LongStream.rangeClosed(1, seeds).forEach(seed -> SteadyScenarios.check(scenario.withSeed(seed)));
+                }
+            }
+        }
+    }
+
+    /** In these runs the OK of a higher node takes two round trips. A lower node that waits for only one splits the vote for ever. */
+    @ParameterizedTest
+    @ValueSource(longs = {98, 345, 376})
+    void lowerNodeOfBullyWaitsForThePreVoteOfTheHigherOne(long seed) {
+        SteadyScenarios.check(ScenarioYaml.read("late-ok.yaml", """
+                        until: 11s
+                        cluster: { algorithm: bully, safety: tokens, ids: [7, 13, 14, 15], heartbeat: 20ms, timeout: 500ms, lease: 350ms }
+                        network: { latency: 229076170ns }
+                        storage: { sync: 1ms }
+                        """).withSeed(seed));
+    }
+
+    private static Scenario rivals(String algorithm, String safety, int nodes, String latency, String sync) {
+        return ScenarioYaml.read("rivals.yaml", """
+                until: 10s
+                cluster: { algorithm: %s, safety: %s, nodes: %s, heartbeat: 30ms, timeout: 500ms, lease: 500ms }
+                network: { latency: %s }
+                storage: { sync: %s }
+                """.formatted(algorithm, safety, nodes, latency, sync));
     }
 
     @ParameterizedTest
