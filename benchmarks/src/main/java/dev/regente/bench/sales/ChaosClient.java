@@ -26,7 +26,7 @@ final class ChaosClient implements Runnable {
     private final ChaosCluster cluster;
     private final Tokens tokens;
     private final SalesHistory history;
-    /** The number of sales before the run. */
+    /** The number of sales that existed before the run. */
     private final long initialCount;
 
     private final int number;
@@ -37,7 +37,7 @@ final class ChaosClient implements Runnable {
     private HttpConnection connection;
     private int node;
 
-    /** @param stop becomes true when the client must stop */
+    /** Creates a client that runs until {@code stop} becomes true. */
     ChaosClient(
             ChaosCluster cluster,
             Tokens tokens,
@@ -59,13 +59,17 @@ final class ChaosClient implements Runnable {
     public void run() {
         try {
             while (!stop.get()) {
-                // few sales for many clients, so that several use the same one
+                // All clients choose among a few ids at a time, so that their requests conflict.
                 String sale = "chaos-" + System.nanoTime() / 200_000_000 % 100_000 + "-" + random.nextInt(4);
                 int action = random.nextInt(12);
                 if (action == 0) {
-                    long asked = System.nanoTime();
+                    long startNanos = System.nanoTime();
                     count().ifPresent(count -> history.add(SaleCall.totalling(
-                            "client " + number, count - initialCount, SaleCall.NOT_TOLD, asked, System.nanoTime())));
+                            "client " + number,
+                            count - initialCount,
+                            SaleCall.UNKNOWN_AMOUNT,
+                            startNanos,
+                            System.nanoTime())));
                 } else if (action < 5) {
                     readSale(sale);
                 } else {
@@ -80,38 +84,43 @@ final class ChaosClient implements Runnable {
         }
     }
 
-    /** The number of requests to record a sale that were surely not done. They cannot explain that the sale exists. */
+    /**
+     * Returns how many attempts to record a sale certainly failed. They are left out of the history, so they cannot
+     * justify a recorded sale.
+     */
     long notDone() {
         return notDone;
     }
 
-    /** The number of requests that were refused because the session had ended, which lasts longer than a run. */
+    /**
+     * Returns how many requests were refused because the session had ended. Sessions outlast a run, so this must be 0.
+     */
     long sessionsEnded() {
         return sessionsEnded;
     }
 
     private void record(String sale) throws InterruptedException {
-        long asked = System.nanoTime();
+        long startNanos = System.nanoTime();
         HttpConnection.Answer answer = send("/api/sales", tokens.seller(), SalesClients.sale(sale));
-        long came = System.nanoTime();
+        long endNanos = System.nanoTime();
         if (answer != null && (answer.status() == 307 || answer.body().contains("\"outcome\":\"not-done\""))) {
             notDone++;
             return;
         }
         int status = answer == null ? 0 : answer.status();
         Answer saw = status == 201 ? Answer.DONE : status == 200 ? Answer.REPEAT : Answer.NONE;
-        history.add(SaleCall.recording("client " + number, sale, SalesClients.CENTS, saw, asked, came));
+        history.add(SaleCall.recording("client " + number, sale, SalesClients.CENTS, saw, startNanos, endNanos));
     }
 
     private boolean readSale(String sale) throws InterruptedException {
-        long asked = System.nanoTime();
+        long startNanos = System.nanoTime();
         HttpConnection.Answer answer = send("/api/sales/" + sale, tokens.seller(), null);
-        long came = System.nanoTime();
+        long endNanos = System.nanoTime();
         if (answer == null || (answer.status() != 200 && !answer.body().contains("unknown-sale"))) {
             return false;
         }
         Answer saw = answer.status() == 200 ? Answer.STANDS : Answer.ABSENT;
-        history.add(SaleCall.looking("client " + number, sale, saw, SaleCall.NOT_TOLD, asked, came));
+        history.add(SaleCall.looking("client " + number, sale, saw, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
         return true;
     }
 
@@ -120,11 +129,11 @@ final class ChaosClient implements Runnable {
     }
 
     /**
-     * Returns how many sales this node has in its own copy; empty if it does not answer.
+     * Returns the number of sales in a node's local database; empty if the node does not answer.
      *
-     * @param period more parameters, such as {@code &from=2026-01-01}, or none
+     * @param period extra query parameters, such as {@code &from=2026-01-01}; may be empty
      */
-    static OptionalLong countOfCopy(int port, String manager, String period) {
+    static OptionalLong countOnNode(int port, String manager, String period) {
         try (HttpConnection node = new HttpConnection(port, TIMEOUT_MILLIS)) {
             return countIn(node.get("/api/reports/network?stale=true" + period, manager));
         } catch (IOException e) {
@@ -148,7 +157,7 @@ final class ChaosClient implements Runnable {
         return false;
     }
 
-    /** Returns how many sales there are, asked until a node answers; empty if none does. */
+    /** Asks for the number of sales until a node answers. Returns empty if none does. */
     OptionalLong countUntilAnswered() throws InterruptedException {
         OptionalLong count = count();
         for (int i = 0; i < TRIES && count.isEmpty(); i++) {
@@ -170,7 +179,7 @@ final class ChaosClient implements Runnable {
             sent = true;
             HttpConnection.Answer answer = request(path, token, body);
             if (answer.status() == 307) {
-                // this node rejected the request, and the coordinator has not received it yet
+                // This node rejected the request, and the coordinator has not received it yet.
                 sent = false;
                 disconnect();
                 connection = new HttpConnection(URI.create(answer.location()).getPort(), TIMEOUT_MILLIS);

@@ -22,8 +22,8 @@ import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
- * Sales servers on a network with faults: a proxy between any two nodes, and one in front of the HTTP port of each,
- * whose address the node gives to clients.
+ * A cluster of sales servers into which faults can be injected. There is a fault-injecting proxy between each pair of
+ * nodes, and one in front of each node's HTTP port, which the node advertises to clients.
  */
 final class ChaosCluster implements AutoCloseable {
     /** The time zone of the nodes. */
@@ -43,9 +43,9 @@ final class ChaosCluster implements AutoCloseable {
     private final Set<Integer> lost = new TreeSet<>();
 
     private final Set<Integer> paused = new TreeSet<>();
-    private final Set<Integer> filled = new TreeSet<>();
-    /** The nodes whose heap was full since all were ready: such a node may end, to be started again. */
-    private final Set<Integer> mayEnd = new TreeSet<>();
+    private final Set<Integer> heapFilled = new TreeSet<>();
+    /** The nodes whose heap was filled since the cluster was last healthy. These may exit with an OutOfMemoryError. */
+    private final Set<Integer> mayExit = new TreeSet<>();
 
     private final List<MisbehavingClients> misbehaving = new ArrayList<>();
     private final DirectoryCopies copies;
@@ -55,16 +55,16 @@ final class ChaosCluster implements AutoCloseable {
     /**
      * Creates a cluster that does not run yet.
      *
-     * @param replacesMachines whether nodes join and leave. Then they connect to each other directly, without a network for faults: a
-     *     member has one address for all others
-     * @param database null if each node has its own log
+     * @param replacesMachines whether nodes join and leave. The nodes then connect directly, without proxies, because a
+     *     member must have the same address for all of its peers
+     * @param database the shared database; null if each node has its own log
      */
     ChaosCluster(Path directory, int size, boolean replacesMachines, long seed, PostgresServer database)
             throws IOException {
         this.database = database;
         this.replacesMachines = replacesMachines;
         long joining = replacesMachines
-                ? MachineChange.ALL.stream().filter(MachineChange::joins).count()
+                ? MembershipChange.ALL.stream().filter(MembershipChange::joins).count()
                 : 0;
         servers = new SalesCluster(directory, size, FreePorts.find(2 * (size + (int) joining)));
         network = FaultyNetwork.at(servers.electionPorts(), seed);
@@ -97,13 +97,13 @@ final class ChaosCluster implements AutoCloseable {
         return members;
     }
 
-    /** Whether nodes join and leave during the run. */
+    /** Returns whether nodes join and leave during the run. */
     boolean replacesMachines() {
         return replacesMachines;
     }
 
-    /** Counts a node among the members from now on, or ends its process. */
-    void replace(MachineChange change) throws IOException {
+    /** Completes a membership change: adds a node that joined to the members, or stops a node that left. */
+    void completeChange(MembershipChange change) throws IOException {
         if (change.joins()) {
             members = Stream.concat(members.stream(), Stream.of(change.node())).toList();
             saveCopy(change.node());
@@ -147,7 +147,7 @@ final class ChaosCluster implements AutoCloseable {
         paused.add(id);
     }
 
-    /** Whether the wall clock of a single node can be set. */
+    /** Returns whether the wall clock of a single node can be set. */
     boolean hasClocks() {
         return clocks.isPresent();
     }
@@ -160,8 +160,8 @@ final class ChaosCluster implements AutoCloseable {
 
     void fillHeap(int id) throws IOException {
         servers.processes().tell(id, ChaosNode.FILL);
-        filled.add(id);
-        mayEnd.add(id);
+        heapFilled.add(id);
+        mayExit.add(id);
     }
 
     /** Frees the heap of a node, or starts the node again if it has ended, as a supervisor does. */
@@ -171,7 +171,7 @@ final class ChaosCluster implements AutoCloseable {
                 servers.processes().tell(id, ChaosNode.FREE);
                 return;
             } catch (IOException e) {
-                servers.processes().awaitEnd(id); // it was ending
+                servers.processes().awaitEnd(id); // the process was already exiting
             }
         }
         servers.processes().start(id);
@@ -187,7 +187,10 @@ final class ChaosCluster implements AutoCloseable {
         }
     }
 
-    /** Kills a node, and restores its last copy: the content of its disk, or the directory in new files. */
+    /**
+     * Kills a node and restores the last copy of its data. If {@code disk} is true, the files are overwritten in place,
+     * like a disk snapshot. Otherwise the directory is recreated, like a file backup.
+     */
     void restoreCopy(int id, boolean disk) throws IOException {
         kill(id);
         if (disk) {
@@ -200,7 +203,7 @@ final class ChaosCluster implements AutoCloseable {
     /** Kills a node, and deletes its directory. */
     void loseDisk(int id) throws IOException {
         kill(id);
-        copies.lose(id);
+        copies.delete(id);
         lost.add(id);
     }
 
@@ -223,13 +226,13 @@ final class ChaosCluster implements AutoCloseable {
         for (int id : ids()) {
             setClockAhead(id, 0);
         }
-        for (int id : filled) {
+        for (int id : heapFilled) {
             freeHeap(id);
         }
-        filled.clear();
+        heapFilled.clear();
         for (int id : lost) {
             servers.replaceDisk(id);
-            // the others refuse every copy of the lost disk from now on
+            // Take a new copy, because the other nodes now refuse any copy of the lost disk.
             copies.save(id);
         }
         lost.clear();
@@ -257,7 +260,7 @@ final class ChaosCluster implements AutoCloseable {
     /**
      * Waits until every node is ready and one serves. Returns false after five minutes.
      *
-     * @param ended called with each node that ended without a reason, before it is started again
+     * @param ended called for each node that exited unexpectedly, before it is restarted
      */
     boolean awaitReady(IntConsumer ended) throws IOException, InterruptedException {
         ProcessCluster processes = servers.processes();
@@ -265,14 +268,14 @@ final class ChaosCluster implements AutoCloseable {
         while (System.nanoTime() < end) {
             for (int id : ids()) {
                 if (!processes.runs(id)) {
-                    if (!mayEnd.contains(id)) {
+                    if (!mayExit.contains(id)) {
                         ended.accept(id);
                     }
                     processes.start(id);
                 }
             }
             if (ids().stream().allMatch(id -> answersWith(id, "/health/ready", "")) && coordinator() != 0) {
-                mayEnd.clear();
+                mayExit.clear();
                 return true;
             }
             Pause.millis(100);
@@ -280,7 +283,7 @@ final class ChaosCluster implements AutoCloseable {
         return false;
     }
 
-    /** Whether the node itself, not its proxy, answers with this text. */
+    /** Returns whether the node answers with status 200 and this text. The request bypasses the proxy. */
     private boolean answersWith(int id, String path, String words) {
         try (HttpConnection node = new HttpConnection(servers.port(id), ASK_MILLIS)) {
             HttpConnection.Answer answer = node.get(path, null);

@@ -70,7 +70,7 @@ enum ChaosFault {
     /** The faults from which a node recovers only with the help of all others. */
     static final List<ChaosFault> NEED_ALL_OTHERS = List.of(OLD_DISK, LOST_DISK);
 
-    /** The faults after which a node has forgotten something. */
+    /** The faults that make a node lose stored data. */
     static final List<ChaosFault> OF_DISKS = List.of(OLD_FOLDER, LOST_DISK, OLD_DISK);
 
     /** The faults of the links between nodes. */

@@ -9,8 +9,8 @@ import java.lang.reflect.InvocationTargetException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * The program {@code regente} with a thread that fills the heap, as a defect of an application would: from the line {@link
- * #FILL} on standard input to the line {@link #FREE}. It ends with the process that started it.
+ * Runs {@code regente} with an extra thread that can fill the heap, to simulate a memory leak. The line {@link #FILL}
+ * on standard input starts the leak, and {@link #FREE} ends it. The process exits when its parent does.
  */
 public final class ChaosNode {
     static final String FILL = "fill";
@@ -27,7 +27,7 @@ public final class ChaosNode {
         Waits.inBackground("chaos-heap", ChaosNode::fillWhenAsked);
         Waits.inBackground("chaos-commands", ChaosNode::readCommands);
         try {
-            // by name: this module does not depend on the one that contains all commands
+            // Use reflection, because this module does not depend on the command-line module.
             Class.forName("dev.regente.cli.Main")
                     .getMethod("main", String[].class)
                     .invoke(null, (Object) args);
@@ -47,7 +47,7 @@ public final class ChaosNode {
             } catch (IOException e) {
                 Runtime.getRuntime().halt(1);
             } catch (OutOfMemoryError e) {
-                // this thread needs memory too: it reads on
+                // The full heap affects this thread too. Keep reading.
             }
         }
     }
@@ -62,7 +62,7 @@ public final class ChaosNode {
                     size = 0;
                     Pause.millis(10);
                 } else {
-                    // each array refers to the one before, so that no list has to grow
+                    // Each array refers to the one before, so that no list has to grow.
                     Object[] more = new Object[SIZES[size] / 4];
                     more[0] = all;
                     all = more;

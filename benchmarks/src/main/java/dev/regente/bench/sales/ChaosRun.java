@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
 
 /** Runs one cluster under faults, and checks what its clients saw. */
 final class ChaosRun {
-    private static final int MOST_PROBLEMS_SHOWN = 20;
+    private static final int MAX_PROBLEMS_SHOWN = 20;
     private static final long AFTER_NANOS = 2_000_000_000L;
 
     private final ChaosCluster cluster;
@@ -46,10 +46,10 @@ final class ChaosRun {
     /** A fault, with the times when it began and was undone. */
     private record Injected(ChaosFault fault, boolean toCoordinator, boolean alone, long began, long ended) {}
 
-    /** A change of the members, and whether a fault hit the cluster meanwhile. */
-    private record Changed(MachineChange change, boolean undisturbed, long began, long ended) {}
+    /** A membership change. It is {@code undisturbed} if no fault was injected meanwhile. */
+    private record Changed(MembershipChange change, boolean undisturbed, long began, long ended) {}
 
-    /** @param file where the history is written, or null */
+    /** Creates a run that lasts {@code nanos}, and writes its history to {@code file} unless that is null. */
     ChaosRun(ChaosCluster cluster, int clients, long seed, long nanos, Path file) {
         this.cluster = cluster;
         this.clients = clients;
@@ -100,7 +100,7 @@ final class ChaosRun {
         return problems.isEmpty();
     }
 
-    /** Waits until all nodes are ready again. A node that ended by itself is a problem. */
+    /** Waits until all nodes are ready again. A node that exited unexpectedly fails the run. */
     private void awaitReady() throws IOException, InterruptedException {
         ProcessCluster nodes = cluster.servers().processes();
         boolean ready = cluster.awaitReady(id -> problems.add(
@@ -112,11 +112,11 @@ final class ChaosRun {
 
     private void injectFaults() throws IOException, InterruptedException {
         long begin = System.nanoTime();
-        List<MachineChange> changes = cluster.replacesMachines() ? MachineChange.ALL : List.of();
+        List<MembershipChange> changes = cluster.replacesMachines() ? MembershipChange.ALL : List.of();
         while (System.nanoTime() < begin + nanos || changed.size() < changes.size()) {
             if (changed.size() < changes.size()
                     && System.nanoTime() - begin >= nanos * changed.size() / changes.size()) {
-                change(changes.get(changed.size()));
+                changeMembers(changes.get(changed.size()));
             }
             boolean ofDisk = injectOnce(true);
             if (ofDisk || random.nextInt(4) != 0) {
@@ -131,10 +131,10 @@ final class ChaosRun {
     }
 
     /**
-     * Changes the members, and injects a fault meanwhile every second time. Afterwards one of the nodes that have stayed loses its disk, or
-     * gets it back as it was before the change.
+     * Changes the membership, and injects a fault during every second change. Afterwards one of the remaining nodes
+     * loses its disk, or has it restored to its state before the change.
      */
-    private void change(MachineChange change) throws IOException, InterruptedException {
+    private void changeMembers(MembershipChange change) throws IOException, InterruptedException {
         awaitReady();
         List<Integer> stay = cluster.others(change.node());
         int forgets = stay.get(random.nextInt(stay.size()));
@@ -143,7 +143,8 @@ final class ChaosRun {
         long began = System.nanoTime();
         CompletableFuture<Void> done = change.begin(cluster);
         if (!undisturbed) {
-            // a node that leaves is not ready again
+            // Faults that need all nodes to be ready are allowed only during a join, because a leaving node never gets
+            // ready again.
             injectOnce(change.joins());
         }
         change.end(cluster, done);
@@ -154,7 +155,8 @@ final class ChaosRun {
     }
 
     /**
-     * Injects faults into a minority of the nodes, or into the database, for a while. Returns whether one was an old or lost disk.
+     * Injects faults into a minority of the nodes, or into the database, for a while. Returns whether one was an old or
+     * lost disk.
      *
      * @param allStay whether no node is leaving
      */
@@ -180,7 +182,7 @@ final class ChaosRun {
         }
         boolean ofDisk = faults.values().stream().anyMatch(ChaosFault.NEED_ALL_OTHERS::contains);
         if (ofDisk) {
-            // only the others can tell such a node what it has forgotten, so all of them must run
+            // Such a node can recover its data only if all other nodes are running.
             faults.values().retainAll(ChaosFault.NEED_ALL_OTHERS);
             faults.keySet().retainAll(List.of(faults.keySet().iterator().next()));
             awaitReady();
@@ -225,19 +227,19 @@ final class ChaosRun {
             OptionalLong counted = OptionalLong.empty();
             for (int i = 0; i < 100 && (counted.isEmpty() || counted.getAsLong() != expected); i++) {
                 Pause.millis(100); // the node may still be catching up
-                counted = ChaosClient.countOfCopy(cluster.servers().port(id), manager, "");
+                counted = ChaosClient.countOnNode(cluster.servers().port(id), manager, "");
             }
             compare("the copy of node " + id + " has ", counted, expected);
         }
     }
 
-    /** No sale gives its date, so none may have a later one than today. */
+    /** Checks that no sale is dated in the future. The clients send no dates, so that would show a wrong clock. */
     private void checkDates(String manager) {
         String tomorrow = "&from=" + LocalDate.now(ChaosCluster.ZONE).plusDays(1);
         for (int id : cluster.ids()) {
             compare(
                     "dated in the future on node " + id + ": ",
-                    ChaosClient.countOfCopy(cluster.servers().port(id), manager, tomorrow),
+                    ChaosClient.countOnNode(cluster.servers().port(id), manager, tomorrow),
                     0);
         }
     }
@@ -265,7 +267,7 @@ final class ChaosRun {
                 calls.stream().filter(call -> call.answer() == Answer.NONE).count(),
                 initialCount + history.recorded(),
                 problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "NOT ALL HELD"));
-        problems.stream().limit(MOST_PROBLEMS_SHOWN).forEach(problem -> report.line("- " + problem));
+        problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.line("- " + problem));
         report.columns("fault | times | to the coordinator | gap then, median ms | longest ms");
         injected.stream()
                 .collect(Collectors.groupingBy(Injected::fault, TreeMap::new, Collectors.toList()))
@@ -304,14 +306,14 @@ final class ChaosRun {
     static long longestGapNanos(List<SaleCall> calls, long from, long to) {
         long longest = 0;
         long last = from;
-        for (long came : calls.stream()
+        for (long endNanos : calls.stream()
                 .filter(call -> call.request() == Request.RECORD && call.provesRecorded())
-                .mapToLong(SaleCall::came)
-                .filter(came -> came >= from && came <= to)
+                .mapToLong(SaleCall::endNanos)
+                .filter(endNanos -> endNanos >= from && endNanos <= to)
                 .sorted()
                 .toArray()) {
-            longest = Math.max(longest, came - last);
-            last = came;
+            longest = Math.max(longest, endNanos - last);
+            last = endNanos;
         }
         return Math.max(longest, to - last);
     }

@@ -8,7 +8,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 
 /**
- * Copies of the data directories of nodes, to restore them later. A node must stand still while its files are copied.
+ * Copies of the data directories of nodes, to restore them later. A node must be paused or stopped while its files are
+ * copied.
  *
  * @param directory contains the data directories {@code node-1} and so on
  */
@@ -28,8 +29,8 @@ record DirectoryCopies(Path directory) {
         copy(data(node), copy(node));
     }
 
-    /** Deletes the directory of a node. */
-    void lose(int node) throws IOException {
+    /** Deletes a node's data directory. */
+    void delete(int node) throws IOException {
         Directories.delete(data(node));
     }
 
@@ -39,7 +40,7 @@ record DirectoryCopies(Path directory) {
         copy(copy(node), data(node));
     }
 
-    /** Restores the content of all files, which stay the same files: as the snapshot of a virtual machine does. */
+    /** Restores the copy by overwriting the existing files in place, as reverting a virtual machine snapshot does. */
     void restoreDisk(int node) throws IOException {
         for (Path file : Directories.contentFirst(data(node))) {
             if (!Files.exists(copy(node).resolve(data(node).relativize(file)))) {

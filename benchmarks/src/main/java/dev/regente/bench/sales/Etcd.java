@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Three etcd servers on this machine, which get writes over HTTP like the sales servers. */
+/** A three-node etcd cluster on this machine, as a baseline. It receives writes over HTTP, like the sales servers. */
 final class Etcd implements AutoCloseable {
     private static final int SERVERS = 3;
 

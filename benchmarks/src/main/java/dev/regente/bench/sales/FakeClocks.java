@@ -9,12 +9,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sets the wall clocks of single processes with the library of Debian's package {@code faketime}. The clock of the machine and
- * the monotonic clocks stay as they are.
+ * Sets the wall clocks of single processes with the library of Debian's package {@code faketime}. The clock of the
+ * machine and the monotonic clocks stay as they are.
  */
 record FakeClocks(Path library, Path directory) {
     private static final Path LIBRARIES = Path.of("/usr/lib");
-    /** Not the variant for many threads, whose locks make each reading take 40 microseconds. */
+    /**
+     * The single-threaded variant of the library. The locks of the multi-threaded one make each clock read take 40
+     * microseconds.
+     */
     private static final String LIBRARY = "faketime/libfaketime.so.1";
 
     /**
@@ -35,7 +38,7 @@ record FakeClocks(Path library, Path directory) {
         }
     }
 
-    /** Returns the words before a command line that let this node have a clock of its own. */
+    /** Returns the command prefix that gives a node its own wall clock. */
     List<String> prefix(int node) {
         return Arguments.of(
                 "env",
@@ -43,7 +46,7 @@ record FakeClocks(Path library, Path directory) {
                 "FAKETIME_TIMESTAMP_FILE=" + file(node),
                 "FAKETIME_CACHE_DURATION=1",
                 "DONT_FAKE_MONOTONIC=1",
-                "FAKETIME_FORCE_MONOTONIC_FIX=0", // else waiting threads of the JVM use all processors
+                "FAKETIME_FORCE_MONOTONIC_FIX=0", // otherwise the JVM's timed waits spin
                 "NO_FAKE_STAT=1");
     }
 

@@ -14,17 +14,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes a history in EDN, the form of Jepsen, which outside checkers read: one map for the start and one for the end of each
- * request, in the order of time. {@code docs/simulator/finding-failures.md} describes it.
+ * Writes a history in Jepsen's EDN format for external checkers. Each request has one map for its start and one for its
+ * end, in time order. {@code docs/simulator/finding-failures.md} describes the format.
  *
- * <p>Each sale is a register that is 0 until the sale is recorded, and then 1. To record a sale is to compare and set.
+ * <p>Each sale is modelled as a register that is 0 until the sale is recorded, and then 1. Recording a sale is a
+ * compare-and-set.
  */
 final class HistoryFile {
     /** A line, with its time. A start comes before an end of the same time, so that the two requests are concurrent. */
     private record Line(long nanos, boolean end, String text) {}
 
     private final List<Line> lines = new ArrayList<>();
-    /** The number under which each client sends: checkers expect a new one after a request without an answer. */
+    /** The Jepsen process number of each client. Checkers expect a new number after a request without an answer. */
     private final Map<String, Integer> processes = new HashMap<>();
 
     private final long began;
@@ -36,10 +37,11 @@ final class HistoryFile {
 
     /** Writes the requests, which may be in any order, but those of one client must not overlap. */
     static void write(Path file, List<SaleCall> calls) throws IOException {
-        List<SaleCall> sorted =
-                calls.stream().sorted(Comparator.comparingLong(SaleCall::asked)).toList();
+        List<SaleCall> sorted = calls.stream()
+                .sorted(Comparator.comparingLong(SaleCall::startNanos))
+                .toList();
         HistoryFile history =
-                new HistoryFile(sorted.isEmpty() ? 0 : sorted.get(0).asked());
+                new HistoryFile(sorted.isEmpty() ? 0 : sorted.get(0).startNanos());
         sorted.forEach(history::add);
         history.lines.sort(Comparator.comparingLong(Line::nanos).thenComparing(Line::end));
         try (BufferedWriter out = Files.newBufferedWriter(file)) {
@@ -72,7 +74,7 @@ final class HistoryFile {
     }
 
     private void add(SaleCall call, boolean end, int process, String type, String function, String value) {
-        long nanos = end ? call.came() : call.asked();
+        long nanos = end ? call.endNanos() : call.startNanos();
         String sale = call.sale().isEmpty() ? "" : ", :sale \"" + call.sale() + "\"";
         lines.add(new Line(
                 nanos,

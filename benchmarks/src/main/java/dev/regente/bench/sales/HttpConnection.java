@@ -14,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  * itself.
  */
 final class HttpConnection implements AutoCloseable {
-    private static final int MOST_IN_LINE = 16 * 1024;
+    private static final int MAX_LINE_LENGTH = 16 * 1024;
 
     private final Socket socket = new Socket();
     private final InputStream in;
@@ -31,7 +31,11 @@ final class HttpConnection implements AutoCloseable {
         this(port, 10_000);
     }
 
-    /** @param timeoutMillis the time limit for connecting and reading; 0 for none, which needs fewer system calls */
+    /**
+     * Connects to a port on loopback.
+     *
+     * @param timeoutMillis the time limit for connecting and reading; 0 for none, which needs fewer system calls
+     */
     HttpConnection(int port, int timeoutMillis) throws IOException {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(timeoutMillis);
@@ -107,7 +111,7 @@ final class HttpConnection implements AutoCloseable {
     private String readLine() throws IOException {
         StringBuilder text = new StringBuilder(64);
         for (int c = readByte(); c != '\n'; c = readByte()) {
-            if (c < 0 || text.length() == MOST_IN_LINE) {
+            if (c < 0 || text.length() == MAX_LINE_LENGTH) {
                 throw new IOException("the connection ended within a line, or the line has no end");
             }
             if (c != '\r') {

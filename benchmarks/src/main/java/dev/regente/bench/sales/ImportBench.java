@@ -20,7 +20,7 @@ import java.util.Random;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regente bench import}: measures what the command {@code sales import} costs its own machine. */
+/** {@code regente bench import}: measures the CPU time and memory that {@code sales import} uses on the client. */
 @Command(
         name = "import",
         header = "Measures the time and memory of an import.",
@@ -89,7 +89,7 @@ public final class ImportBench extends Measurement {
 
     /** Runs each program once on this file, the imports with the jars of one build. */
     private void measureRound(String file, String build, String jars) throws IOException, InterruptedException {
-        add("FastCSV alone", run(CLASS_PATH, MeasuredReader.Fields.class.getName(), List.of(file), lines + " lines"));
+        add("FastCSV alone", run(CLASS_PATH, MeasuredProcess.Fields.class.getName(), List.of(file), lines + " lines"));
         List<String> dryRun = sales("import", file, "--dry-run");
         add("`import --dry-run`" + build, run(jars, MAIN, dryRun, "\"sales\":" + lines + ","));
         add("`import`" + build, run(jars, MAIN, sales("import", file), "\"recorded\":" + lines + ","));
@@ -103,7 +103,7 @@ public final class ImportBench extends Measurement {
         return Arguments.of("sales", List.of(words), "--json", "--session-file", directory.resolve("session"));
     }
 
-    /** Writes the same sales each time, on days of their own. */
+    /** Writes the same sales each time, but with different dates for each file, so that they are not duplicates. */
     private Path writeFile(int number) throws IOException {
         Path file = directory.resolve("sales.csv");
         Random random = new Random(1);
@@ -129,7 +129,11 @@ public final class ImportBench extends Measurement {
         return file;
     }
 
-    /** @param expected a part of the output that shows that the program did all its work */
+    /**
+     * Runs a program in a new JVM and returns what it used.
+     *
+     * @param expected a part of the output that shows that the program did all its work
+     */
     private Cost run(String classPath, String mainClass, List<String> arguments, String expected)
             throws IOException, InterruptedException {
         Path cost = directory.resolve("cost");
@@ -137,7 +141,7 @@ public final class ImportBench extends Measurement {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> jvm =
                 Arguments.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx256m", "-cp", classPath);
-        List<String> command = Arguments.of(jvm, MeasuredReader.class.getName(), cost, mainClass, arguments);
+        List<String> command = Arguments.of(jvm, MeasuredProcess.class.getName(), cost, mainClass, arguments);
         Process process = new ProcessBuilder(command)
                 .redirectInput(Files.writeString(directory.resolve("password"), "demo\n")
                         .toFile())

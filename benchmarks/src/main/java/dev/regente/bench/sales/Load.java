@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Runs clients that each repeat an operation for a while. */
+/** A load generator. It runs concurrent clients that each repeat an operation, and measures throughput and latency. */
 final class Load {
     /** The time limit for the last operation of each client. */
     private static final long LAST_OPERATION_MILLIS = 20_000;
@@ -27,7 +27,7 @@ final class Load {
 
     /** The number of operations per second, and how long each took. */
     record Result(double perSecond, Timings times) {
-        /** Returns the rate, median and 99th percentile as cells. */
+        /** Returns the rate, median and 99th percentile as cells of a Markdown table. */
         String cells() {
             return String.format(
                     Locale.ROOT, "%,.0f | %.2f | %.2f", perSecond, times.quantile(0.5), times.quantile(0.99));
@@ -37,7 +37,7 @@ final class Load {
     private Load() {}
 
     /**
-     * Runs {@code count} clients, first for {@code warmSeconds} that do not count, then for {@code seconds} that do.
+     * Runs {@code count} clients for {@code warmSeconds} of warm-up, and then measures them for {@code seconds}.
      *
      * @throws IOException the first failure of a client
      */

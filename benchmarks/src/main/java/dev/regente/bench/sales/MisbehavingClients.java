@@ -10,8 +10,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A fixed number of clients that keep their connections to a server until they {@link #disconnect}. One thread serves
- * all. A client that loses its connection connects again.
+ * Simulates slow, idle or pipelining HTTP clients that stay connected to a server until {@link #disconnect} is called.
+ * One thread drives them all. A client that loses its connection reconnects.
  */
 final class MisbehavingClients {
     private static final long PACE_NANOS = 100_000_000;

@@ -64,7 +64,7 @@ public final class SalesBench extends Measurement {
     private boolean noEtcd;
 
     /** The results of one round: records per second with fsync alone, sales, and writes to etcd (null without etcd). */
-    private record Turn(double floor, Load.Result sales, Load.Result etcd) {
+    private record Round(double floor, Load.Result sales, Load.Result etcd) {
         double ratio() {
             return sales.perSecond() / etcd.perSecond();
         }
@@ -84,22 +84,22 @@ public final class SalesBench extends Measurement {
                         + " *One fsync for all* is the limit of the disk if one fsync serves all clients."
                         + (program.isPresent() || noEtcd ? "" : " There is no etcd on the PATH."));
         Path directory = newDirectory();
-        // the launcher's options for a server; the rest come from this process
+        // These are the launcher's options for a server. Other JVM options are inherited from this process.
         List<String> options = Arguments.of("-Xmx" + heap, "-Xmn80m", "-XX:TieredStopAtLevel=4", jvm);
         try (SalesCluster cluster = new SalesCluster(directory.resolve("sales"), 3).jvm(id -> options)) {
             cluster.processes().startAll();
             cluster.awaitPrincipal();
-            Load.run(mostClients(), SalesClients.sellers(cluster, "warm-up"), warmUp, 1);
+            Load.run(maxClients(), SalesClients.sellers(cluster, "warm-up"), warmUp, 1);
             if (program.isPresent()) {
                 try (Etcd etcd = new Etcd(program.get(), directory.resolve("etcd"))) {
-                    Load.run(mostClients(), etcd.clients(), warmUp, 1);
-                    takeTurns(report, directory, cluster, etcd.clients());
+                    Load.run(maxClients(), etcd.clients(), warmUp, 1);
+                    measureRounds(report, directory, cluster, etcd.clients());
                 }
             } else {
-                takeTurns(report, directory, cluster, null);
+                measureRounds(report, directory, cluster, null);
             }
             if (importSeconds > 0) {
-                imports(report, cluster);
+                measureImports(report, cluster);
             }
         }
         if (!noReplica) {
@@ -108,40 +108,40 @@ public final class SalesBench extends Measurement {
         return true;
     }
 
-    private int mostClients() {
+    private int maxClients() {
         return clients.stream().mapToInt(Integer::intValue).max().orElse(1);
     }
 
-    private void takeTurns(Report report, Path disk, SalesCluster cluster, Load.Clients etcd)
+    private void measureRounds(Report report, Path disk, SalesCluster cluster, Load.Clients etcd)
             throws IOException, InterruptedException {
         report.columns(
                 "clients | one fsync for all | sales over HTTP | median ms | p99 ms | etcd put over HTTP | median ms"
                         + " | p99 ms | sales relative to etcd | least and most | relative to fsync");
         for (int count : clients) {
-            List<Turn> turns = new ArrayList<>();
+            List<Round> turns = new ArrayList<>();
             for (int i = 0; i < rounds; i++) {
                 Load.Clients sellers = SalesClients.sellers(cluster, "run-" + count + "-" + i);
-                turns.add(new Turn(
-                        FsyncFloor.perSecond(disk, count, 1),
+                turns.add(new Round(
+                        FsyncBaseline.perSecond(disk, count, 1),
                         Load.run(count, sellers, warm, seconds),
                         etcd == null ? null : Load.run(count, etcd, warm, seconds)));
             }
-            double floor = median(turns, Turn::floor).floor();
+            double floor = median(turns, Round::floor).floor();
             Load.Result sales = median(turns, turn -> turn.sales().perSecond()).sales();
-            String beside = etcd == null ? "- | - | - | - | -" : besideEtcd(turns);
+            String beside = etcd == null ? "- | - | - | - | -" : etcdCells(turns);
             report.row("%d | %,.0f | %s | %s | %.3f", count, floor, sales.cells(), beside, sales.perSecond() / floor);
         }
     }
 
-    private static String besideEtcd(List<Turn> turns) {
-        double[] ratios = turns.stream().mapToDouble(Turn::ratio).sorted().toArray();
+    private static String etcdCells(List<Round> turns) {
+        double[] ratios = turns.stream().mapToDouble(Round::ratio).sorted().toArray();
         String puts = median(turns, turn -> turn.etcd().perSecond()).etcd().cells();
-        double median = median(turns, Turn::ratio).ratio();
+        double median = median(turns, Round::ratio).ratio();
         return String.format(
                 Locale.ROOT, "%s | %.2f | %.2f to %.2f", puts, median, ratios[0], ratios[ratios.length - 1]);
     }
 
-    private void imports(Report report, SalesCluster cluster) throws IOException, InterruptedException {
+    private void measureImports(Report report, SalesCluster cluster) throws IOException, InterruptedException {
         Load.Clients clients = SalesClients.importers(cluster, "import", batch);
         Load.Result result = Load.run(importers, clients, warmUp, importSeconds);
         long behind = lag(cluster);
@@ -178,9 +178,9 @@ public final class SalesBench extends Measurement {
         report.columns(
                 "clients | the replicated log alone, per second | median ms | p99 ms | relative to one fsync for all");
         try (StandaloneReplica replica = new StandaloneReplica(directory)) {
-            Load.run(mostClients(), number -> replica.client(), warmUp, 1);
+            Load.run(maxClients(), number -> replica.client(), warmUp, 1);
             for (int count : clients) {
-                double floor = FsyncFloor.perSecond(directory, count, 1);
+                double floor = FsyncBaseline.perSecond(directory, count, 1);
                 Load.Result result = Load.run(count, number -> replica.client(), warm, 2 * seconds);
                 report.row("%d | %s | %.3f", count, result.cells(), result.perSecond() / floor);
             }

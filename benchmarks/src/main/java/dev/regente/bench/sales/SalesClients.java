@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.time.LocalDate;
 import java.util.function.LongFunction;
 
-/** Clients of the principal that record or import generated sales. */
+/** Load-test clients that record or import generated sales on the principal (the preferred coordinator). */
 final class SalesClients {
     /** The amount of each sale of {@link #sale}. */
     static final long CENTS = 1_990;

@@ -38,9 +38,10 @@ public final class SalesCluster implements AutoCloseable {
     }
 
     /**
-     * Creates a cluster on these ports: one of each node for HTTP, then one of each for its peers.
+     * Creates a cluster on the given ports. The first half are the HTTP ports, and the second half the election ports.
      *
-     * @param size the number of nodes at the start; if there are ports for more, those can join later, and first observe
+     * @param size the initial number of nodes; if there are ports for more, those nodes can join later, starting as
+     *     observers
      */
     public SalesCluster(Path directory, int size, List<Integer> ports) throws IOException {
         this.directory = directory;
@@ -53,7 +54,7 @@ public final class SalesCluster implements AutoCloseable {
         peers = id -> id <= size ? first : first + "," + addresses(List.of(id)) + "/observer";
     }
 
-    /** Returns these nodes with the addresses at which they listen for each other, as {@code --peers} has them. */
+    /** Returns the election addresses of these nodes in the format of {@code --peers}. */
     String addresses(List<Integer> nodes) {
         return nodes.stream()
                 .map(id -> id + "=127.0.0.1:" + electionPorts.get(id - 1))
@@ -72,13 +73,13 @@ public final class SalesCluster implements AutoCloseable {
         return this;
     }
 
-    /** Sets the addresses at which a node connects to the others, if not {@link #electionPorts}. */
+    /** Overrides each node's {@code --peers}, for example to route its connections through proxies. */
     SalesCluster peers(IntFunction<String> addresses) {
         peers = addresses;
         return this;
     }
 
-    /** Lets {@link ChaosNode} run the nodes, with these words before the command line of each. */
+    /** Runs the nodes as {@link ChaosNode}s, with a prefix before each command line. */
     SalesCluster withFaults(IntFunction<List<String>> wordsBefore) {
         mainClass = ChaosNode.class.getName();
         prefix = wordsBefore;
@@ -86,7 +87,7 @@ public final class SalesCluster implements AutoCloseable {
     }
 
     private List<String> command(int id) {
-        boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // which does so by itself
+        boolean endsWithParent = !mainClass.equals(ChaosNode.class.getName()); // ChaosNode does that itself
         List<String> options = Arguments.of("-Dregente.endWithParent=" + endsWithParent, jvm.apply(id));
         return Arguments.of(prefix.apply(id), ProcessCluster.java(options, mainClass, arguments(directory, id)));
     }
@@ -100,7 +101,10 @@ public final class SalesCluster implements AutoCloseable {
         return Arguments.of(words, "--demo-data", arguments.apply(id));
     }
 
-    /** Lets an empty directory replace the lost disk of a node, as an operator does: with the peers that the node was installed with. */
+    /**
+     * Runs {@code regente node replace} for a node whose disk was lost, with the peers that the node was first started
+     * with.
+     */
     void replaceDisk(int id) throws IOException, InterruptedException {
         List<String> words = Arguments.of(
                 Arguments.of("node", "replace", "--cluster", "sales", "--safety", "tokens", "--id", id),

@@ -19,7 +19,7 @@ import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
-import dev.regente.sales.replica.ReplicaStart;
+import dev.regente.sales.replica.VotingStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,7 +28,10 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 
-/** The replicated log of the sales server without HTTP and without a database: three nodes in this process, over TCP and disk. */
+/**
+ * Runs the sales server's replicated log alone, without HTTP or a database, to measure it. Its three nodes run in this
+ * process, with real sockets and disks.
+ */
 final class StandaloneReplica implements AutoCloseable {
     private static final int NODES = 3;
     private static final long ENTRIES_PER_COMPACTION = 50_000;
@@ -42,7 +45,7 @@ final class StandaloneReplica implements AutoCloseable {
 
     /** Starts the nodes, and waits until the principal serves. */
     StandaloneReplica(Path directory) throws IOException, InterruptedException {
-        // log messages of the nodes would appear inside the table
+        // Keep the nodes' log messages out of the result table.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election", "warn");
         String peers = FreePorts.peers(NODES);
         try {
@@ -69,7 +72,7 @@ final class StandaloneReplica implements AutoCloseable {
                 ReplicaConfig.DEFAULTS,
                 0,
                 Position.START,
-                ReplicaStart.VOTES);
+                VotingStatus.VOTES);
         Attachment<ReplicaMessage> replica = ReplicaWiring.attachment(kernel);
         replica.tap(notice -> {
             compactIfDue(notice, replica);

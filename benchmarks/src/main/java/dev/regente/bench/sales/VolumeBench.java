@@ -107,13 +107,13 @@ public final class VolumeBench extends Measurement {
                 Optional.empty(),
                 Optional.empty());
         Map<String, Function<SalesView, Object>> queries = new LinkedHashMap<>();
-        queries.put("total of one seller", view -> view.total(SalesView.Of.SELLER, ANA.digits(), PERIOD));
-        queries.put("total of one store", view -> view.total(SalesView.Of.STORE, "martins-1", PERIOD));
-        queries.put("total of one chain", view -> view.total(SalesView.Of.CHAIN, "lojas-martins", PERIOD));
-        queries.put("total of the network", view -> view.ofNetwork(PERIOD));
+        queries.put("total of one seller", view -> view.total(SalesView.Scope.SELLER, ANA.digits(), PERIOD));
+        queries.put("total of one store", view -> view.total(SalesView.Scope.STORE, "martins-1", PERIOD));
+        queries.put("total of one chain", view -> view.total(SalesView.Scope.CHAIN, "lojas-martins", PERIOD));
+        queries.put("total of the network", view -> view.networkTotal(PERIOD));
         queries.put("best seller", view -> view.sellers(PERIOD));
         queries.put("best store", view -> view.stores(PERIOD));
-        queries.put("by day for one store", view -> view.spans(SalesView.Of.STORE, "martins-1", PERIOD, false));
+        queries.put("by day for one store", view -> view.spans(SalesView.Scope.STORE, "martins-1", PERIOD, false));
         queries.put("a page of one store's sales", view -> view.list(page, 50));
         queries.forEach((what, query) -> {
             Timings taken = new Timings();
@@ -126,7 +126,10 @@ public final class VolumeBench extends Measurement {
         });
     }
 
-    /** Applies sales and runs a manager's query, one after the other, while a copy is made. */
+    /**
+     * Alternates between applying a sale and running a query while a snapshot is written, and reports the longest
+     * delays.
+     */
     private static void copyWhileServing(Report report, SalesDatabase database, Path copy) {
         long began = System.nanoTime();
         CompletableFuture<Long> copied = CompletableFuture.supplyAsync(() -> {
@@ -144,7 +147,7 @@ public final class VolumeBench extends Measurement {
             database.apply(List.of(new SalesDatabase.CommittedEntry(index, CommandCodec.encode(command))));
             applies.addNanos(System.nanoTime() - before);
             before = System.nanoTime();
-            database.read(view -> view.total(SalesView.Of.STORE, "martins-1", PERIOD));
+            database.read(view -> view.total(SalesView.Scope.STORE, "martins-1", PERIOD));
             queries.addNanos(System.nanoTime() - before);
             LockSupport.parkNanos(PACE_NANOS);
         }

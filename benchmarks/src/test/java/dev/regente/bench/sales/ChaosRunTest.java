@@ -13,7 +13,8 @@ class ChaosRunTest {
     @Test
     void longestGapIsMeasuredWithinGivenPeriod() {
         List<SaleCall> calls = LongStream.of(10, 20, 90, 100)
-                .mapToObj(came -> SaleCall.recording("a client", "s" + came, 5, Answer.DONE, came - 1, came))
+                .mapToObj(endNanos ->
+                        SaleCall.recording("a client", "s" + endNanos, 5, Answer.DONE, endNanos - 1, endNanos))
                 .toList();
         assertThat(ChaosRun.longestGapNanos(calls, 15, 95)).isEqualTo(70);
         assertThat(ChaosRun.longestGapNanos(calls, 0, 15)).isEqualTo(10);

@@ -78,18 +78,23 @@ class HistoryFileTest {
         int wrongCall = wrong ? random.nextInt(30) : -1;
         for (int i = 0; i < 30; i++) {
             int client = i % free.length;
-            long asked = Math.max(10L * i, free[client] + 1);
-            long came = asked + 1 + random.nextInt(40);
-            free[client] = came;
+            long startNanos = Math.max(10L * i, free[client] + 1);
+            long endNanos = startNanos + 1 + random.nextInt(40);
+            free[client] = endNanos;
             String sale = "s" + random.nextInt(3);
             boolean there = recorded.contains(sale) != (i == wrongCall);
             if (random.nextBoolean()) {
                 Answer answer = random.nextInt(5) == 0 ? Answer.NONE : there ? Answer.REPEAT : Answer.DONE;
-                calls.add(SaleCall.recording("c" + client, sale, 1, answer, asked, came));
+                calls.add(SaleCall.recording("c" + client, sale, 1, answer, startNanos, endNanos));
                 recorded.add(sale);
             } else {
                 calls.add(SaleCall.looking(
-                        "c" + client, sale, there ? Answer.STANDS : Answer.ABSENT, SaleCall.NOT_TOLD, asked, came));
+                        "c" + client,
+                        sale,
+                        there ? Answer.STANDS : Answer.ABSENT,
+                        SaleCall.UNKNOWN_AMOUNT,
+                        startNanos,
+                        endNanos));
             }
         }
         return calls;
@@ -97,18 +102,18 @@ class HistoryFileTest {
 
     private static Outcome judge(List<String> lines) {
         SalesHistory history = new SalesHistory();
-        Map<String, Long> asked = new HashMap<>();
+        Map<String, Long> startNanos = new HashMap<>();
         for (String line : lines) {
             Matcher fields = LINE.matcher(line);
             assertThat(fields.matches()).as(line).isTrue();
             long time = Long.parseLong(fields.group(6));
             String process = fields.group(1);
             if (fields.group(2).equals("invoke")) {
-                assertThat(asked.put(process, time)).as(line).isNull();
+                assertThat(startNanos.put(process, time)).as(line).isNull();
                 continue;
             }
             boolean answered = fields.group(2).equals("ok");
-            long began = answered ? asked.remove(process) : asked.get(process);
+            long began = answered ? startNanos.remove(process) : startNanos.get(process);
             Answer answer =
                     switch (fields.group(4)) {
                         case "[0 1]" -> answered ? Answer.DONE : Answer.NONE;
@@ -119,7 +124,7 @@ class HistoryFileTest {
             history.add(
                     fields.group(3).equals("cas")
                             ? SaleCall.recording(process, fields.group(5), 1, answer, began, time)
-                            : SaleCall.looking(process, fields.group(5), answer, SaleCall.NOT_TOLD, began, time));
+                            : SaleCall.looking(process, fields.group(5), answer, SaleCall.UNKNOWN_AMOUNT, began, time));
         }
         return history.judge().outcome();
     }

@@ -50,7 +50,7 @@ class LoadTest {
 
     @Test
     void fsyncRateIsMeasuredAndTestFileDeleted() throws Exception {
-        assertThat(FsyncFloor.perSecond(dir, 4, 0.05)).isPositive();
+        assertThat(FsyncBaseline.perSecond(dir, 4, 0.05)).isPositive();
         assertThat(dir).isEmptyDirectory();
     }
 

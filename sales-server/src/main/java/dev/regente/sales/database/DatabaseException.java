@@ -22,7 +22,7 @@ public final class DatabaseException extends RuntimeException {
         this(message, false);
     }
 
-    /** @param retryable whether a retry may succeed without anybody's help */
+    /** Creates an exception; {@code retryable} says whether a retry may succeed without an operator's help. */
     DatabaseException(String message, boolean retryable) {
         super(message);
         this.retryable = retryable;
@@ -45,19 +45,21 @@ public final class DatabaseException extends RuntimeException {
     }
 
     /**
-     * Whether a retry may succeed without anybody's help: another program locks the file, or a remote database is
-     * starting or failing over.
+     * Returns whether a retry may succeed without an operator's help: another program locks the file, or a remote
+     * database is starting or failing over.
      */
     public boolean isRetryable() {
         return retryable;
     }
 
-    /** Whether the disk is full, read-only or broken at this moment. */
+    /** Returns whether the disk is full, read-only or broken at this moment. */
     public boolean isDiskFailure() {
         return getCause() instanceof SQLException e && DISK_CODES.contains(e.getErrorCode() & PRIMARY_CODE);
     }
 
-    /** Describes an unreadable state file. Gives no advice about a node, as the file may be a copy outside any node. */
+    /**
+     * Describes an unreadable database file. It gives no advice on repairing a node, because the file may be a backup.
+     */
     static String unreadable(SQLException cause) {
         return "it is damaged, or not the state of a sales server: " + firstLine(cause);
     }

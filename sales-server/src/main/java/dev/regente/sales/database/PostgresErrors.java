@@ -17,8 +17,8 @@ import javax.net.ssl.SSLHandshakeException;
  */
 final class PostgresErrors {
     /**
-     * Connection exception, transaction rollback, insufficient resources, object not in prerequisite state, operator
-     * intervention, system error.
+     * The transient error classes: connection exception, transaction rollback, insufficient resources, object not in
+     * prerequisite state, operator intervention and system error.
      */
     private static final Set<String> RETRYABLE_CLASSES = Set.of("08", "40", "53", "55", "57", "58");
     /** Reported by a standby, which accepts no writes until it is promoted. */
@@ -28,14 +28,14 @@ final class PostgresErrors {
 
     private PostgresErrors() {}
 
-    /** Whether a retry may succeed without anybody's help. */
+    /** Returns whether a retry may succeed without an operator's help. */
     static boolean isRetryable(Throwable failure) {
         if (isCertificateRejected(failure) || isRejectedByPooler(failure)) {
             return false;
         }
         Optional<String> state = sqlState(failure);
         if (state.isEmpty()) {
-            // no response, or an error that the database did not report itself
+            // The database did not respond, or the error came from the driver.
             return hasCause(failure, IOException.class) || failure instanceof java.sql.SQLTransientException;
         }
         return !PERMANENT.contains(state.get())
@@ -85,10 +85,10 @@ final class PostgresErrors {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause);
     }
 
-    /** Whether a certificate was rejected. The driver reports that as a broken connection. */
+    /** Returns whether a certificate was rejected. The driver reports that as a broken connection. */
     private static boolean isCertificateRejected(Throwable failure) {
         boolean handshake = hasCause(failure, SSLHandshakeException.class);
-        // if the connection broke during the handshake, the handshake exception has an I/O error as its cause
+        // If the connection broke during the handshake, the handshake exception has an I/O error as its cause.
         boolean broke = handshake && handshakeCause(failure) instanceof IOException;
         return hasCause(failure, GeneralSecurityException.class)
                 || hasCause(failure, FileNotFoundException.class)

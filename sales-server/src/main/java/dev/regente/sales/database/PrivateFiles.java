@@ -11,7 +11,9 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipal;
 
-/** Creates files and directories that only their owner can read, because a state contains CPFs and password hashes. */
+/**
+ * Creates files and directories that only their owner can read, because the database contains CPFs and password hashes.
+ */
 public final class PrivateFiles {
     private PrivateFiles() {}
 
@@ -26,8 +28,8 @@ public final class PrivateFiles {
     }
 
     /**
-     * Gives a file to the owner of its directory: the user who runs a node cannot open what an administrator writes there.
-     * Does not follow symbolic links, which that user may have made.
+     * Makes the owner of the parent directory the owner of a file. Otherwise the node's user could not open a file that
+     * an administrator wrote. Does not follow symbolic links, which that user may have created.
      */
     public static void giveToOwnerOfDirectory(Path file) throws IOException {
         UserPrincipal owner = Files.getOwner(file.toAbsolutePath().getParent());
@@ -38,13 +40,19 @@ public final class PrivateFiles {
         }
     }
 
-    /** Whether every user of the machine can look into a directory. Unknown on other than POSIX systems: then false. */
+    /**
+     * Returns whether every user of the machine can enter a directory. Always false on file systems without POSIX
+     * permissions.
+     */
     public static boolean isOpenToOthers(Path directory) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(directory, PosixFileAttributeView.class);
         return view != null && view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 
-    /** Returns no attributes on other than POSIX systems: there the parent directory determines the permissions. */
+    /**
+     * Returns the attributes for these permissions. On non-POSIX file systems there are none, and the parent directory
+     * decides.
+     */
     private static FileAttribute<?>[] attributes(Path path, String permissions) {
         boolean posix = path.getFileSystem().supportedFileAttributeViews().contains("posix");
         return posix

@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The number and sum of sales by day and by month, for the network, each store and each seller. Reports read these
- * totals, so their cost does not grow with the number of sales. This class collects the changes of a transaction, and
- * writes each row once.
+ * The number and sum of sales by day and by month, for the whole business (the "network"), each store and each seller.
+ * Reports read these totals, so their cost does not grow with the number of sales. This class collects the changes of a
+ * transaction, and writes each row once.
  */
 final class RunningTotals {
     static final String NETWORK = "n";
     static final String STORE = "s";
     static final String SELLER = "v";
 
-    /** Length of a month, {@code 2023-05}, within a date. */
+    /** The length of the month prefix of an ISO date, such as {@code 2023-05}. */
     private static final int MONTH_LENGTH = 7;
 
     /** The order of the table's key, in which all nodes write the rows. */
@@ -29,8 +29,8 @@ final class RunningTotals {
 
     private record Key(String kind, String span, String id) {}
 
-    /** A range of days or months of one kind, with both ends. */
-    record Spans(String kind, String from, String to) {}
+    /** An inclusive range of days or months. {@code kind} is the value of that column in the table {@code totals}. */
+    record SpanRange(String kind, String from, String to) {}
 
     /** The number and sum, in cents, that the transaction adds to each day. */
     private final Map<Key, long[]> days = new HashMap<>();
@@ -75,26 +75,27 @@ final class RunningTotals {
     }
 
     /** Splits a period into the fewest ranges: its whole months, and the days before and after them. */
-    static List<Spans> ranges(String kind, Period period) {
+    static List<SpanRange> ranges(String kind, Period period) {
         LocalDate from = period.from();
         LocalDate to = period.to();
         LocalDate firstMonth =
                 from.getDayOfMonth() == 1 ? from : from.withDayOfMonth(1).plusMonths(1);
         LocalDate afterMonths = to.getDayOfMonth() == to.lengthOfMonth() ? to.plusDays(1) : to.withDayOfMonth(1);
-        List<Spans> spans = new ArrayList<>();
+        List<SpanRange> spans = new ArrayList<>();
         if (!firstMonth.isBefore(afterMonths)) {
-            spans.add(new Spans(kind, from.toString(), to.toString()));
+            spans.add(new SpanRange(kind, from.toString(), to.toString()));
             return spans;
         }
         if (from.isBefore(firstMonth)) {
-            spans.add(new Spans(kind, from.toString(), firstMonth.minusDays(1).toString()));
+            spans.add(
+                    new SpanRange(kind, from.toString(), firstMonth.minusDays(1).toString()));
         }
-        spans.add(new Spans(
+        spans.add(new SpanRange(
                 byMonth(kind),
                 firstMonth.toString().substring(0, MONTH_LENGTH),
                 afterMonths.minusDays(1).toString().substring(0, MONTH_LENGTH)));
         if (!afterMonths.isAfter(to)) {
-            spans.add(new Spans(kind, afterMonths.toString(), to.toString()));
+            spans.add(new SpanRange(kind, afterMonths.toString(), to.toString()));
         }
         return spans;
     }

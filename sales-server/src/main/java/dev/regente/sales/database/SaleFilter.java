@@ -17,14 +17,14 @@ public record SaleFilter(
         Optional<String> store,
         Optional<String> chain,
         Optional<Boolean> voided,
-        Optional<Place> after) {
+        Optional<Cursor> after) {
 
     /** The position of a sale in the list. */
-    public record Place(LocalDate date, long seq) {}
+    public record Cursor(LocalDate date, long seq) {}
 
     /** Returns the same filter for the page after this sale. */
-    public SaleFilter after(SalesView.Listed last) {
-        Place place = new Place(last.sale().date(), last.seq());
+    public SaleFilter after(SalesView.ListedSale last) {
+        Cursor place = new Cursor(last.sale().date(), last.seq());
         return new SaleFilter(period, seller, store, chain, voided, Optional.of(place));
     }
 }

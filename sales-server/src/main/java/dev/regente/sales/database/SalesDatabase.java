@@ -24,18 +24,18 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The state of one node in an SQLite file. Committed entries are applied exactly once: the applied index changes in the
- * same transaction as the rows.
+ * A node's own copy of the sales data, in an SQLite file. Committed log entries are applied exactly once, because the
+ * applied index is updated in the same transaction as the rows.
  *
- * <p>Durability is {@code synchronous=NORMAL} with a write-ahead log, on purpose. A commit does not wait for the disk,
+ * <p>The file deliberately uses {@code synchronous=NORMAL} with a write-ahead log. A commit does not wait for the disk,
  * so a power failure may undo the last transactions, but never a part of one. That is enough, because the replicated
- * log is durable, and the applied index is undone together with the rows: the node applies the lost entries again.
- * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before truncating the log, call
- * {@link #makeDurable}, and truncate no further than the index that it returns.
+ * log is durable and the applied index is undone together with the rows, so the node applies the lost entries again.
+ * {@code OFF} would not be enough, as a power failure could then corrupt the file. Before compacting the log, call
+ * {@link #makeDurable}, and compact no further than the index that it returns.
  *
- * <p>{@link #apply}, {@link #decide}, {@link #commit} and {@link #install} are for one thread. {@link #read} is
- * thread-safe, and blocks while all reading connections are in use. All throw {@link DatabaseException} when the
- * database fails; then everything decided since the last commit is rolled back.
+ * <p>{@link #apply}, {@link #decide}, {@link #commit} and {@link #install} must be called from a single thread. {@link
+ * #read} is thread-safe, and blocks while all read connections are in use. All throw {@link DatabaseException} when the
+ * database fails, and the open transaction is then rolled back.
  */
 public final class SalesDatabase implements SalesData {
     private static final int MAX_CACHED_LOGINS = 10_000;
@@ -46,7 +46,7 @@ public final class SalesDatabase implements SalesData {
     private Statements statements;
     private SqlState state;
     private SalesMachine machine;
-    private final Readers readers = new Readers();
+    private final ReadConnectionPool readers = new ReadConnectionPool();
     /** A cache of logins, replaced whenever accounts or sessions change. */
     private volatile Map<Value.Bytes, Login> logins = new ConcurrentHashMap<>();
 
@@ -124,7 +124,7 @@ public final class SalesDatabase implements SalesData {
     }
 
     /**
-     * Decides entries in a transaction that stays open until {@link #commit}, because many small transactions cost
+     * Applies entries in a transaction that stays open until {@link #commit}, because many small transactions cost
      * several times as much as one. Readers see the effects only after the commit. The outcomes are final at once, as
      * they depend on the log alone, which is durable.
      *
@@ -152,7 +152,7 @@ public final class SalesDatabase implements SalesData {
         }
     }
 
-    /** Whether there are decided entries that readers do not see yet. */
+    /** Returns whether the open transaction has entries that readers do not see yet. */
     public boolean hasUncommitted() {
         return decided.index() > committed.index();
     }
@@ -173,7 +173,7 @@ public final class SalesDatabase implements SalesData {
             rollBack(e);
             throw e;
         }
-        if (state.takeLoginsChanged()) {
+        if (state.getAndClearLoginsChanged()) {
             logins = new ConcurrentHashMap<>();
         }
         committed = decided;
@@ -203,7 +203,8 @@ public final class SalesDatabase implements SalesData {
 
     @Override
     public Optional<Login> login(Value.Bytes tokenHash) {
-        // read before the state: if accounts change meanwhile, the old login then goes into the discarded cache
+        // Take the cache before querying. If an account changes in between, the outdated login goes into a discarded
+        // cache.
         Map<Value.Bytes, Login> known = logins;
         Login login = known.get(tokenHash);
         if (login != null) {
@@ -252,7 +253,7 @@ public final class SalesDatabase implements SalesData {
         return index;
     }
 
-    // ---- copies of the whole state
+    // ---- snapshots
 
     /** Returns the log position of the last snapshot installed from another node; START if there was none. */
     public Position installed() {
@@ -266,14 +267,14 @@ public final class SalesDatabase implements SalesData {
      * @return the log position of the copy
      */
     public Position copyTo(Path target) {
-        return StateCopy.of(file, target);
+        return StateCopy.create(file, target);
     }
 
     /**
-     * Replaces the state with an {@linkplain StateCopy#adopt adopted} copy, by one atomic rename. For the thread of
-     * {@link #apply}; readers wait meanwhile.
+     * Replaces the database with a snapshot prepared by {@link StateCopy#adopt}, in one atomic rename. Must be called
+     * on the thread that calls {@link #apply}. Readers wait meanwhile.
      *
-     * @return false, with nothing changed, if the copy is not newer or a reader takes too long
+     * @return false, with nothing changed, if the snapshot is not newer or a reader takes too long
      */
     public boolean install(Path copy) {
         if (StateCopy.position(copy).index() <= applied()) {
@@ -283,7 +284,7 @@ public final class SalesDatabase implements SalesData {
             if (!readers.closeWhenIdle()) {
                 return false;
             }
-            // closing the last connection runs a checkpoint and removes the write-ahead log
+            // Closing the last connection runs a checkpoint and removes the write-ahead log.
             statements.close();
             Path wal = file.resolveSibling(file.getFileName() + "-wal");
             if (Files.exists(wal) && Files.size(wal) > 0) {
@@ -315,7 +316,7 @@ public final class SalesDatabase implements SalesData {
 
     /** Rolls back. After errors such as a full disk SQLite has already rolled back, and refuses a second rollback. */
     private void rollBack(Exception failure) {
-        state.rolledBack();
+        state.onRollback();
         decided = committed;
         try {
             writer.rollback();

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Queries on the state at one applied index. Valid only inside {@link SalesData#read}. Totals do not include voided
- * sales. Periods include both ends.
+ * Read-only queries on one consistent state of the sales data. A view is valid only inside {@link SalesData#read}.
+ * Totals exclude voided sales, and periods include both ends.
  */
 public class SalesView {
     private static final String COLUMNS =
@@ -46,21 +46,21 @@ public class SalesView {
      *
      * @param id the CPF of a seller, or the id of a store or chain
      */
-    public record Ranked(String id, String name, Total total) {}
+    public record RankingRow(String id, String name, Total total) {}
 
     /**
      * The total of a day or a month.
      *
      * @param span {@code 2023-05-15} or {@code 2023-05}
      */
-    public record Spanned(String span, Total total) {}
+    public record PeriodTotal(String span, Total total) {}
 
     /**
      * A sale with its sequence number.
      *
      * @param seq grows in the order of the log, with gaps in a shared database; the same on all nodes
      */
-    public record Listed(Sale sale, long seq) {}
+    public record ListedSale(Sale sale, long seq) {}
 
     /**
      * A voided sale.
@@ -78,7 +78,7 @@ public class SalesView {
         return statements.applied();
     }
 
-    /** Returns the newest layout of the entries in this state, see {@link CommandCodec}. */
+    /** Returns the newest format version among the applied log entries; see {@link CommandCodec}. */
     public long layout() {
         return statements.meta("layout").map(Long::parseLong).orElse(CommandCodec.VERSION);
     }
@@ -90,7 +90,7 @@ public class SalesView {
                 cpf.digits());
     }
 
-    /** All accounts with this role, by name. */
+    /** Returns all accounts with this role, by name. */
     public List<User> users(Role role) {
         return statements.all(
                 "SELECT cpf, name, birth_year, role, password_hash FROM users WHERE role = ? ORDER BY name, cpf",
@@ -98,13 +98,13 @@ public class SalesView {
                 role.word());
     }
 
-    /** Whether there is a manager whose account is open. */
+    /** Returns whether there is a manager whose account is open. */
     public boolean hasManager() {
         return statements.any(
                 "SELECT 1 FROM users WHERE role = 'manager' AND password_hash <> '" + User.CLOSED + "' LIMIT 1");
     }
 
-    /** Whether there is neither chain nor store nor sale. */
+    /** Returns whether there are no chains, stores or sales. */
     public boolean isEmpty() {
         return !statements.any(
                 "SELECT 1 FROM chains UNION ALL SELECT 1 FROM stores UNION ALL SELECT 1 FROM sales LIMIT 1");
@@ -119,7 +119,7 @@ public class SalesView {
                 hex(tokenHash));
     }
 
-    /** All chains, by name. */
+    /** Returns all chains, by name. */
     public List<Chain> chains() {
         return statements.all("SELECT id, name FROM chains ORDER BY name, id", SalesView::chain);
     }
@@ -128,7 +128,7 @@ public class SalesView {
         return statements.first("SELECT id, name FROM chains WHERE id = ?", SalesView::chain, id);
     }
 
-    /** All stores, by name. */
+    /** Returns all stores, by name. */
     public List<Store> stores() {
         return statements.all("SELECT id, name, cnpj, chain FROM stores ORDER BY name, id", SalesView::store);
     }
@@ -137,7 +137,7 @@ public class SalesView {
         return statements.first("SELECT id, name, cnpj, chain FROM stores WHERE id = ?", SalesView::store, id);
     }
 
-    /** The sale with this id, voided or not. */
+    /** Returns the sale with this id, voided or not. */
     public Optional<Sale> sale(String id) {
         return statements.first(SALE + "WHERE id = ?", SalesView::sale, id);
     }
@@ -149,7 +149,7 @@ public class SalesView {
                 id);
     }
 
-    /** The sum refunded for returned goods of this sale, in cents. */
+    /** Returns the sum refunded for returned goods of this sale, in cents. */
     public long returned(String sale) {
         return statements.number("SELECT -SUM(cents) FROM sales WHERE original = ? AND voided_by IS NULL", sale);
     }
@@ -170,14 +170,14 @@ public class SalesView {
         return statements.first(IMPORTS + "WHERE id = ?", SalesView::imported, id);
     }
 
-    /** The latest imports, the latest first. */
+    /** Returns the latest imports, the latest first. */
     public List<ImportTotal> imports(int limit) {
         return statements.all(IMPORTS + "ORDER BY at_millis DESC, id LIMIT " + limit, SalesView::imported).stream()
                 .map(each -> new ImportTotal(each, ofImport(each.id())))
                 .toList();
     }
 
-    /** The total of an import, including its voided sales. */
+    /** Returns the total of an import, including its voided sales. */
     public Total ofImport(String id) {
         return statements
                 .first(
@@ -187,7 +187,10 @@ public class SalesView {
                 .orElseThrow();
     }
 
-    /** Whether an import that began after this void has sales with the same date, store, seller, amount and product. */
+    /**
+     * Returns whether any sale of a voided import was imported again afterwards, with the same date, store, seller,
+     * amount and product.
+     */
     public boolean isRecordedAgain(String id, Sale.Voiding voided) {
         String content = "SELECT date, store, seller, sales.cents, product FROM sales"
                 + " JOIN import_parts ON seq BETWEEN first_seq AND last_seq ";
@@ -201,7 +204,9 @@ public class SalesView {
                 voided.atMillis());
     }
 
-    /** The first sales of an import with this void; if it is empty, the first valid sales. */
+    /**
+     * Returns the first sales of an import that were voided by {@code voided}, or the first valid sales if it is empty.
+     */
     public List<Sale> ofImport(String id, Optional<Sale.Voiding> voided, int limit) {
         List<Sale> found = new ArrayList<>();
         for (long[] part : statements.all(
@@ -231,7 +236,7 @@ public class SalesView {
                 row.getString(1), row.getString(2), new Cpf(row.getString(3)), row.getLong(4), voiding(row, 5));
     }
 
-    /** The recent failed logins to this account. */
+    /** Returns the recent failed logins to this account. */
     public Optional<SalesState.LoginFailures> failures(Cpf cpf) {
         return statements.first(
                 "SELECT count, last_millis, locked_until FROM login_failures WHERE cpf = ?",
@@ -241,35 +246,35 @@ public class SalesView {
 
     // ---- totals
 
-    /** The total of one seller, store or chain. */
-    public Total total(Of of, String id, Period period) {
-        return sum(of.kind, period, of == Of.CHAIN ? IN_CHAIN : " AND t.id = ?", id);
+    /** Returns the total of one seller, store or chain. */
+    public Total total(Scope scope, String id, Period period) {
+        return sum(scope.kind, period, scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?", id);
     }
 
-    /** The total of all chains. */
-    public Total ofNetwork(Period period) {
-        return total(Of.NETWORK, "", period);
+    /** Returns the total of all chains. */
+    public Total networkTotal(Period period) {
+        return total(Scope.NETWORK, "", period);
     }
 
-    /** All sellers with a sale in the period, the largest sum first, equal sums by name. */
-    public List<Ranked> sellers(Period period) {
+    /** Returns all sellers with a sale in the period, the largest sum first, equal sums by name. */
+    public List<RankingRow> sellers(Period period) {
         return ranking(RunningTotals.SELLER, period, "JOIN users n ON n.cpf = t.id", "t.id, n.name");
     }
 
     /** Like {@link #sellers(Period)}, but only with the sales of one store or chain. */
-    public List<Ranked> sellers(Of of, String id, Period period) {
-        return of == Of.NETWORK
+    public List<RankingRow> sellers(Scope scope, String id, Period period) {
+        return scope == Scope.NETWORK
                 ? sellers(period)
-                : rankSales("seller, users.name", ", users WHERE users.cpf = seller", of, id, period, "");
+                : rankSales("seller, users.name", ", users WHERE users.cpf = seller", scope, id, period, "");
     }
 
-    /** All stores with a sale in the period, the largest sum first, equal sums by name. */
-    public List<Ranked> stores(Period period) {
+    /** Returns all stores with a sale in the period, the largest sum first, equal sums by name. */
+    public List<RankingRow> stores(Period period) {
         return ranking(RunningTotals.STORE, period, "JOIN stores n ON n.id = t.id", "t.id, n.name");
     }
 
-    /** All chains with a sale in the period, the largest sum first, equal sums by name. */
-    public List<Ranked> chains(Period period) {
+    /** Returns all chains with a sale in the period, the largest sum first, equal sums by name. */
+    public List<RankingRow> chains(Period period) {
         return ranking(
                 RunningTotals.STORE,
                 period,
@@ -277,17 +282,17 @@ public class SalesView {
                 "n.id, n.name");
     }
 
-    /** Totals by day or by month, in order; spans without a sale are left out. */
-    public List<Spanned> spans(Of of, String id, Period period, boolean byMonth) {
-        String kind = byMonth ? RunningTotals.byMonth(of.kind) : of.kind;
+    /** Returns the totals by day or by month, in order. Days and months without a sale are left out. */
+    public List<PeriodTotal> spans(Scope scope, String id, Period period, boolean byMonth) {
+        String kind = byMonth ? RunningTotals.byMonth(scope.kind) : scope.kind;
         int length = byMonth ? 7 : 10;
         return statements.all(
                 "SELECT t.span, SUM(t.count), SUM(t.cents) FROM totals n JOIN totals t ON t.kind = ? AND t.span ="
                         + " n.span"
-                        + (of == Of.CHAIN ? IN_CHAIN : " AND t.id = ?")
+                        + (scope == Scope.CHAIN ? IN_CHAIN : " AND t.id = ?")
                         + " WHERE n.kind = ? AND n.span BETWEEN ? AND ? GROUP BY t.span HAVING SUM(t.count) > 0"
                         + " ORDER BY t.span",
-                row -> new Spanned(row.getString(1), new Total(row.getLong(2), row.getLong(3))),
+                row -> new PeriodTotal(row.getString(1), new Total(row.getLong(2), row.getLong(3))),
                 kind,
                 id,
                 byMonth ? RunningTotals.byMonth(RunningTotals.NETWORK) : RunningTotals.NETWORK,
@@ -295,8 +300,8 @@ public class SalesView {
                 period.to().toString().substring(0, length));
     }
 
-    /** The subject of a total. */
-    public enum Of {
+    /** What a total covers. */
+    public enum Scope {
         /** All chains; the id is empty. */
         NETWORK(RunningTotals.NETWORK, ""),
         /** One chain. */
@@ -309,7 +314,7 @@ public class SalesView {
         private final String kind;
         private final String salesCondition;
 
-        Of(String kind, String salesCondition) {
+        Scope(String kind, String salesCondition) {
             this.kind = kind;
             this.salesCondition = salesCondition;
         }
@@ -319,7 +324,7 @@ public class SalesView {
     private Total sum(String kind, Period period, String condition, String id) {
         long count = 0;
         long cents = 0;
-        for (RunningTotals.Spans spans : RunningTotals.ranges(kind, period)) {
+        for (RunningTotals.SpanRange spans : RunningTotals.ranges(kind, period)) {
             boolean month = !spans.kind().equals(kind);
             Total part = statements
                     .first(
@@ -339,8 +344,8 @@ public class SalesView {
         return new Total(count, cents);
     }
 
-    private List<Ranked> ranking(String kind, Period period, String join, String columns) {
-        List<RunningTotals.Spans> spans = RunningTotals.ranges(kind, period);
+    private List<RankingRow> ranking(String kind, Period period, String join, String columns) {
+        List<RunningTotals.SpanRange> spans = RunningTotals.ranges(kind, period);
         StringBuilder sql = new StringBuilder("SELECT " + columns + ", SUM(t.count), SUM(t.cents) FROM totals t " + join
                 + " WHERE (t.kind = ? AND t.span BETWEEN ? AND ?)");
         List<Object> values = new ArrayList<>();
@@ -356,59 +361,61 @@ public class SalesView {
     }
 
     /** An optional field of a sale by which totals can be grouped. */
-    public enum By {
-        /** The payment method. */
+    public enum GroupBy {
+        /** Returns the payment method. */
         PAYMENT,
-        /** The customer. */
+        /** Returns the customer. */
         CUSTOMER
     }
 
     /**
-     * The total of each payment method or customer within a seller, store or chain, the largest sum first. Sales without this field
-     * are left out.
+     * Returns the total of each payment method or customer within a seller, store or chain, the largest sum first.
+     * Sales without this field are left out.
      */
-    public List<Ranked> totalsBy(By field, Of of, String id, Period period, int limit) {
+    public List<RankingRow> totalsBy(GroupBy field, Scope scope, String id, Period period, int limit) {
         String column = field.name().toLowerCase(java.util.Locale.ROOT);
-        return rankSales(column + ", " + column, "WHERE " + column + " IS NOT NULL", of, id, period, " LIMIT " + limit);
+        return rankSales(
+                column + ", " + column, "WHERE " + column + " IS NOT NULL", scope, id, period, " LIMIT " + limit);
     }
 
     /** Ranks by reading each sale of the period: there are no running totals for two fields at once. */
-    private List<Ranked> rankSales(String columns, String where, Of of, String id, Period period, String limit) {
+    private List<RankingRow> rankSales(
+            String columns, String where, Scope scope, String id, Period period, String limit) {
         List<Object> values =
                 new ArrayList<>(List.of(period.from().toString(), period.to().toString()));
-        if (of != Of.NETWORK) {
+        if (scope != Scope.NETWORK) {
             values.add(id);
         }
         return statements.all(
                 "SELECT " + columns + ", COUNT(*), SUM(cents) FROM sales " + where
-                        + " AND voided_by IS NULL AND date BETWEEN ? AND ?" + of.salesCondition
+                        + " AND voided_by IS NULL AND date BETWEEN ? AND ?" + scope.salesCondition
                         + " GROUP BY 1, 2 ORDER BY 4 DESC, 2, 1" + limit,
                 SalesView::ranked,
                 values.toArray());
     }
 
-    private static Ranked ranked(ResultSet row) throws SQLException {
-        return new Ranked(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4)));
+    private static RankingRow ranked(ResultSet row) throws SQLException {
+        return new RankingRow(row.getString(1), row.getString(2), new Total(row.getLong(3), row.getLong(4)));
     }
 
     // ---- lists
 
-    /** At most {@code limit} sales, the latest date first, and within a day the last recorded first. */
-    public List<Listed> list(SaleFilter filter, int limit) {
+    /** Returns at most {@code limit} sales, the latest date first, and within a day the last recorded first. */
+    public List<ListedSale> list(SaleFilter filter, int limit) {
         StringBuilder sql = new StringBuilder(SALE + "WHERE date BETWEEN ? AND ?");
         List<Object> values = new ArrayList<>();
         values.add(filter.period().from().toString());
         values.add(filter.period().to().toString());
-        filter.seller().ifPresent(seller -> add(sql, values, Of.SELLER.salesCondition, seller.digits()));
-        filter.store().ifPresent(store -> add(sql, values, Of.STORE.salesCondition, store));
-        filter.chain().ifPresent(chain -> add(sql, values, Of.CHAIN.salesCondition, chain));
+        filter.seller().ifPresent(seller -> add(sql, values, Scope.SELLER.salesCondition, seller.digits()));
+        filter.store().ifPresent(store -> add(sql, values, Scope.STORE.salesCondition, store));
+        filter.chain().ifPresent(chain -> add(sql, values, Scope.CHAIN.salesCondition, chain));
         filter.voided().ifPresent(voided -> sql.append(" AND voided_by IS " + (voided ? "NOT NULL" : "NULL")));
         filter.after().ifPresent(after -> {
             add(sql, values, " AND (date, seq) < (?, ?)", after.date().toString());
             values.add(after.seq());
         });
         sql.append(" ORDER BY date DESC, seq DESC LIMIT " + limit);
-        return statements.all(sql.toString(), row -> new Listed(sale(row), row.getLong(12)), values.toArray());
+        return statements.all(sql.toString(), row -> new ListedSale(sale(row), row.getLong(12)), values.toArray());
     }
 
     private static void add(StringBuilder sql, List<Object> values, String condition, Object value) {
@@ -416,13 +423,15 @@ public class SalesView {
         values.add(value);
     }
 
-    /** Sales after this sequence number, in the order of the log; for event streams. */
-    public List<Listed> recordedAfter(long seq, int limit) {
+    /** Returns sales after this sequence number, in the order of the log; for event streams. */
+    public List<ListedSale> recordedAfter(long seq, int limit) {
         return statements.all(
-                SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit, row -> new Listed(sale(row), row.getLong(12)), seq);
+                SALE + "WHERE seq > ? ORDER BY seq LIMIT " + limit,
+                row -> new ListedSale(sale(row), row.getLong(12)),
+                seq);
     }
 
-    /** Sales voided after this log entry, in the order of the log; for event streams. */
+    /** Returns sales voided after this log entry, in the order of the log; for event streams. */
     public List<Voided> voidedAfter(long entry, int limit) {
         return statements.all(
                 COLUMNS + ", entry FROM audit JOIN sales ON id = subject WHERE entry > ? AND what = 'void-sale'"
@@ -431,12 +440,12 @@ public class SalesView {
                 entry);
     }
 
-    /** The sequence number of the last sale; 0 if there is none. */
+    /** Returns the sequence number of the last sale; 0 if there is none. */
     public long lastSeq() {
         return statements.number("SELECT MAX(seq) FROM sales");
     }
 
-    /** The audit trail before this log entry, the latest first. */
+    /** Returns the audit trail before this log entry, the latest first. */
     public List<SalesState.Audit> audit(long before, int limit) {
         return statements.all(
                 "SELECT entry, what, subject, by_whom, reason, at_millis FROM audit WHERE entry < ?"

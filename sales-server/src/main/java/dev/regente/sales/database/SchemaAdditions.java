@@ -3,12 +3,16 @@ package dev.regente.sales.database;
 import java.util.List;
 
 /**
- * Columns and tables added since version 0.1. That version ignores them, as it names the columns that it reads and
- * writes. So old and new nodes can exchange databases and copies, and the schema number stays the same.
+ * Adds the columns and tables introduced after release 0.1. That release ignores them, because it names the columns
+ * that it reads and writes. Old and new nodes can therefore exchange databases and snapshots, and the schema version
+ * stays the same.
  */
 final class SchemaAdditions {
     private static final List<String> COLUMNS = List.of("original", "payment", "customer");
-    /** What follows {@code CREATE}. {@code %1$s} is the SQL type of text, {@code %2$s} that of a 64-bit number. */
+    /**
+     * The statements without their leading {@code CREATE}. {@code %1$s} is the SQL type for text, {@code %2$s} for a
+     * 64-bit integer.
+     */
     private static final List<String> STATEMENTS = List.of(
             "INDEX IF NOT EXISTS sales_by_original ON sales (original) WHERE original IS NOT NULL",
             "INDEX IF NOT EXISTS sales_by_payment ON sales (date, payment) WHERE payment IS NOT NULL",

@@ -33,8 +33,8 @@ final class SharedConnections {
     private final Supplier<HikariConfig> settings;
     private final boolean pooler;
     /**
-     * Ends a statement shortly before its socket is given up, which alone would leave the session waiting on the server. It does not
-     * cancel a commit, which would then succeed without its synchronous standby.
+     * Cancels a statement shortly before the socket timeout, which alone would leave the session waiting on the server.
+     * It does not cancel a commit, which would then succeed without its synchronous standby.
      */
     private final String statementTimeout;
 
@@ -66,8 +66,8 @@ final class SharedConnections {
                     () -> {
                         HikariConfig config = settings(url);
                         if (pooler) {
-                            // the next transaction may run in another session, which lacks the statements prepared in
-                            // this one
+                            // The next transaction may run in another session, which lacks the statements prepared in
+                            // this one.
                             config.addDataSourceProperty("prepareThreshold", "0");
                         }
                         return config;
@@ -96,14 +96,16 @@ final class SharedConnections {
         config.setMinimumIdle(1);
         config.setConnectionTimeout(CONNECT_MILLIS);
         config.setPoolName("sales");
-        // a machine that fails closes no connection: without these settings the writer waits until TCP stops
-        // retransmitting, after a quarter of an hour, while its node claims to serve
+        // A machine that crashes does not close its connections. Without these settings the writer would wait about 15
+        // minutes for TCP to give up, while its node claims to serve.
         config.addDataSourceProperty("socketTimeout", Integer.toString(SOCKET_TIMEOUT_SECONDS));
         config.addDataSourceProperty("tcpKeepAlive", "true");
         return config;
     }
 
-    /** Whether the URL leads to a connection pooler: statements then run in another session than the login did. */
+    /**
+     * Returns whether the URL leads to a connection pooler: statements then run in another session than the login did.
+     */
     private static boolean isPooler(Connection connection) throws SQLException {
         int loginPid = connection.unwrap(PGConnection.class).getBackendPID();
         try (Statement statement = connection.createStatement();
@@ -116,21 +118,24 @@ final class SharedConnections {
         return new HikariDataSource(settings.get());
     }
 
-    /** Returns a pool whose transactions have their time limits before the guard's first statement, which may wait for a lock. */
+    /**
+     * Returns the pool for writes. Its timeouts are set before the fencing guard's first statement, which may wait for
+     * a lock.
+     */
     HikariDataSource newWritePool() {
-        HikariConfig config = single("sales-writing");
+        HikariConfig config = singleConnectionSettings("sales-writing");
         if (!pooler) {
             config.setConnectionInitSql("SET " + IDLE_TRANSACTION_TIMEOUT + "; SET " + statementTimeout);
             return new HikariDataSource(config);
         }
-        // behind a pooler, a setting lasts for one transaction only
+        // Behind a pooler, a setting lasts for one transaction only.
         return new HikariDataSource(config) {
             @Override
             public Connection getConnection() throws SQLException {
                 Connection connection = super.getConnection();
                 try (Statement statement = connection.createStatement()) {
                     connection.setAutoCommit(false);
-                    statement.execute("SET LOCAL " + IDLE_TRANSACTION_TIMEOUT + "; " + limitStatements());
+                    statement.execute("SET LOCAL " + IDLE_TRANSACTION_TIMEOUT + "; " + statementTimeoutSql());
                     return connection;
                 } catch (SQLException e) {
                     connection.close();
@@ -140,13 +145,13 @@ final class SharedConnections {
         };
     }
 
-    /** Returns the statement that limits each of the following ones in its transaction. */
-    String limitStatements() {
+    /** Returns the SQL that sets the statement timeout for the current transaction. */
+    String statementTimeoutSql() {
         return "SET LOCAL " + statementTimeout;
     }
 
     HikariDataSource newProbePool() {
-        HikariConfig config = single("sales-probing");
+        HikariConfig config = singleConnectionSettings("sales-probing");
         config.setConnectionTimeout(PROBE_SECONDS * 1_000L);
         config.setValidationTimeout(PROBE_SECONDS * 500L);
         config.addDataSourceProperty("socketTimeout", Integer.toString(PROBE_SECONDS));
@@ -155,7 +160,7 @@ final class SharedConnections {
     }
 
     /** Returns the settings of a pool with one connection, which is established when the database answers. */
-    private HikariConfig single(String name) {
+    private HikariConfig singleConnectionSettings(String name) {
         HikariConfig config = settings.get();
         config.setMaximumPoolSize(1);
         config.setInitializationFailTimeout(-1);

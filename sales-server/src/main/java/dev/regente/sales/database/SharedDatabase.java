@@ -20,9 +20,9 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * The state in one PostgreSQL database that all nodes share. Only the coordinator writes. Each transaction begins with
- * the fencing guard, so a former coordinator can write nothing more once the next one has {@linkplain #seal sealed} the
- * database. A command is acknowledged when it is committed here; how durable that is depends on the database.
+ * The sales data in one PostgreSQL database that all nodes share. Only the coordinator writes. Each transaction first
+ * checks the fencing token, so a former coordinator cannot write once its successor has {@linkplain #seal registered} a
+ * higher token. A command is acknowledged when its transaction commits, and is as durable as the database makes it.
  */
 public final class SharedDatabase implements SalesData {
     private static final int SCHEMA = 2;
@@ -55,17 +55,17 @@ public final class SharedDatabase implements SalesData {
             this.newerToken = cause.highest();
         }
 
-        /** Whether certainly nothing was committed. If false, the outcome is unknown. */
+        /** Returns whether certainly nothing was committed. If false, the outcome is unknown. */
         public boolean surelyNotDone() {
             return surelyNotDone;
         }
 
-        /** Whether a newer coordinator has sealed the database. */
+        /** Returns whether a newer coordinator has registered its token. */
         public boolean stale() {
             return newerToken > 0;
         }
 
-        /** The token of the newer coordinator; 0 if there is none. */
+        /** Returns the token of the newer coordinator; 0 if there is none. */
         public long newerToken() {
             return newerToken;
         }
@@ -118,15 +118,15 @@ public final class SharedDatabase implements SalesData {
     private void migrate() throws SQLException {
         try (Connection connection = readPool.getConnection()) {
             connection.setAutoCommit(false);
-            // not closed here: that would close the connection twice
+            // The statements are not closed here, because that would close the connection twice.
             Statements statements = new Statements(connection);
-            statements.run(connections.limitStatements());
+            statements.run(connections.statementTimeoutSql());
             statements.any("SELECT pg_advisory_xact_lock(" + MIGRATION_LOCK + ")");
             if (!statements.any("SELECT 1 WHERE to_regclass('meta') IS NOT NULL")) {
                 statements.runFile("postgresql-V" + SCHEMA + ".sql");
             }
             if (!statements.any("SELECT 1 WHERE to_regclass('import_parts') IS NOT NULL")) {
-                // only if needed: a standby rejects even statements that would change nothing
+                // Run this only if needed, because a standby rejects even statements that would change nothing.
                 addMissingTables(statements);
             }
             int version = statements.meta("schema").map(Integer::parseInt).orElse(0);
@@ -156,7 +156,7 @@ public final class SharedDatabase implements SalesData {
         } catch (StaleTokenException e) {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
-            // any error: the writer has to continue, as its next attempt may succeed
+            // Catch every exception, because the writer thread must survive. Its next attempt may succeed.
             throw new WriteFailed("the database refused the coordinator: " + PostgresErrors.reason(e), true, e);
         }
     }
@@ -181,7 +181,7 @@ public final class SharedDatabase implements SalesData {
     }
 
     private static List<Decision> decide(Connection connection, List<Value.Bytes> payloads) {
-        // not closed here: that would close the connection, which belongs to the fencing guard
+        // The statements are not closed here, because the connection belongs to the fencing guard.
         Statements statements = new Statements(connection);
         long index = Long.parseLong(statements
                 .first("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
@@ -210,7 +210,7 @@ public final class SharedDatabase implements SalesData {
             if (!row.next() || !row.getString(1).equals("on")) {
                 return Optional.empty();
             }
-            // after a failover the open connections lead to the demoted server, and new ones to the new primary
+            // After a failover the open connections lead to the demoted server, and new ones to the new primary.
             for (HikariDataSource pool : List.of(probePool, writePool, readPool)) {
                 pool.getHikariPoolMXBean().softEvictConnections();
             }
@@ -235,8 +235,9 @@ public final class SharedDatabase implements SalesData {
         try (Connection connection = readPool.getConnection()) {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {
-                // for this transaction only: behind a pooler, other connections share the session
-                statement.execute("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; " + connections.limitStatements());
+                // This is set per transaction, because behind a pooler other clients share the session.
+                statement.execute(
+                        "SET TRANSACTION ISOLATION LEVEL REPEATABLE READ; " + connections.statementTimeoutSql());
                 return query.apply(new SalesView(new Statements(connection)));
             } finally {
                 connection.rollback();

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The state machine's state in SQL, inside the open transaction of the writing connection. */
+/** The {@link SalesState} backed by SQL. It reads and writes inside the open transaction of the write connection. */
 final class SqlState extends SalesView implements SalesState {
     private static final int MAX_CACHED = 10_000;
     private static final int ROWS_PER_INSERT = 50;
@@ -26,12 +26,18 @@ final class SqlState extends SalesView implements SalesState {
     private static final String SKIP_EXISTING = " ON CONFLICT (id) DO NOTHING";
 
     private final RunningTotals totals = new RunningTotals();
-    /** Caches of the users and stores of sales, with the open transaction's changes: a commit leaves them valid. */
+    /**
+     * Caches of the users and stores that sales refer to. They include uncommitted changes, so only a rollback clears
+     * them.
+     */
     private final Map<Cpf, User> users = new HashMap<>();
 
     private final Map<String, Store> stores = new HashMap<>();
     private boolean loginsChanged;
-    /** The newest layout stored since the start or the last rollback. The first layout is never stored. */
+    /**
+     * The newest format version stored since startup or the last rollback. Version 1 is the default and is never
+     * stored.
+     */
     private long storedLayout = CommandCodec.VERSION;
 
     SqlState(Statements statements) {
@@ -110,7 +116,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public boolean addIfFree(Sale sale) {
+    public boolean addIfAbsent(Sale sale) {
         boolean added = statements.run(INSERT_SALES + VALUES + SKIP_EXISTING, values(List.of(sale))) == 1;
         if (added) {
             afterInsert(sale);
@@ -119,11 +125,12 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     @Override
-    public boolean addAllIfFree(List<Sale> sales) {
+    public boolean addAllIfAbsent(List<Sale> sales) {
         statements.run("SAVEPOINT sales");
         int added = 0;
         for (int from = 0; from < sales.size() && added == from; ) {
-            // groups of 50 in one statement, the rest one by one: two prepared statements serve batches of every size
+            // Insert groups of 50 and then the rest one by one, so that two prepared statements serve batches of any
+            // size.
             int to = from + ROWS_PER_INSERT <= sales.size() ? from + ROWS_PER_INSERT : from + 1;
             added += statements.run(
                     (to - from == 1 ? INSERT_SALES + VALUES : INSERT_MANY) + SKIP_EXISTING,
@@ -209,7 +216,9 @@ final class SqlState extends SalesView implements SalesState {
                 changed.voided().map(Sale.Voiding::atMillis).orElse(null));
     }
 
-    /** The sales of one command have consecutive numbers, as there is only one writer. */
+    /**
+     * Records the newest sales as a range of sequence numbers. They are consecutive because there is only one writer.
+     */
     @Override
     public void addToImport(String id, int sales, long cents) {
         statements.run(
@@ -256,7 +265,9 @@ final class SqlState extends SalesView implements SalesState {
                 keep.map(SalesView::hex).orElse(""));
     }
 
-    /** Stores the newest layout of the log entries applied so far: a program must know it to read the log. */
+    /**
+     * Stores the newest format version of the entries applied so far. A node must support that version to read the log.
+     */
     void storeLayout(long layout) {
         if (layout > storedLayout) {
             statements.run(
@@ -273,7 +284,7 @@ final class SqlState extends SalesView implements SalesState {
     }
 
     /** Discards caches and totals after a rollback. */
-    void rolledBack() {
+    void onRollback() {
         totals.clear();
         users.clear();
         stores.clear();
@@ -281,8 +292,8 @@ final class SqlState extends SalesView implements SalesState {
         storedLayout = CommandCodec.VERSION;
     }
 
-    /** Returns whether accounts or sessions changed since the last call. */
-    boolean takeLoginsChanged() {
+    /** Returns whether accounts or sessions changed since the last call, and resets that flag. */
+    boolean getAndClearLoginsChanged() {
         boolean changed = loginsChanged;
         loginsChanged = false;
         return changed;
@@ -303,7 +314,7 @@ final class SqlState extends SalesView implements SalesState {
     @Override
     public void keepNewestSessions(Cpf cpf, int keep) {
         loginsChanged = true;
-        // the token hash breaks ties, so that every node drops the same sessions
+        // The token hash breaks ties, so that every node drops the same sessions.
         statements.run(
                 "DELETE FROM sessions WHERE token_hash IN (SELECT token_hash FROM sessions WHERE cpf = ?"
                         + " ORDER BY expires_millis DESC, token_hash LIMIT 1000000 OFFSET ?)",

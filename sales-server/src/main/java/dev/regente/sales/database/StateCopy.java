@@ -13,8 +13,8 @@ import java.util.function.Function;
 import org.sqlite.SQLiteConfig;
 
 /**
- * Copies of a whole state as separate files: backups, and snapshots for nodes that were away. Thread-safe. All methods
- * throw {@link DatabaseException} when a file cannot be read or written.
+ * Creates, checks and edits copies of a node's database file: backups, and snapshots for nodes that fell behind.
+ * Thread-safe. All methods throw {@link DatabaseException} when a file cannot be read or written.
  */
 public final class StateCopy {
     private StateCopy() {}
@@ -25,9 +25,9 @@ public final class StateCopy {
      * @param target must not exist
      * @return the log position of the copy
      */
-    public static Position of(Path file, Path target) {
+    public static Position create(Path file, Path target) {
         try {
-            // SQLite accepts an empty file as target, and keeps its permissions
+            // SQLite accepts an empty file as target, and keeps its permissions.
             PrivateFiles.createFile(target);
         } catch (IOException e) {
             throw new DatabaseException("cannot write " + target + ": " + DatabaseException.reason(e), e);
@@ -54,8 +54,11 @@ public final class StateCopy {
         return failure;
     }
 
-    /** Returns the defects of a state: damage of the file, and totals that do not add up. Empty if there are none. */
-    public static List<String> faults(Path file) {
+    /**
+     * Checks a database file for corruption and for totals that do not match the sales. Returns one message per
+     * problem.
+     */
+    public static List<String> verify(Path file) {
         try (Statements reading = open(file)) {
             List<String> faults = new ArrayList<>(reading.all("PRAGMA integrity_check(10)", row -> row.getString(1)));
             faults.remove("ok");
@@ -82,25 +85,25 @@ public final class StateCopy {
 
     /** Returns the log position of a copy. */
     public static Position position(Path copy) {
-        return use(copy, "read", StateFile::position);
+        return withCopy(copy, "read", StateFile::position);
     }
 
-    /** Returns the note on the members of the cluster in a backup; empty if it has none. */
+    /** Returns the cluster membership recorded in a backup; empty if it has none. */
     public static String members(Path copy) {
-        return use(copy, "read", reading -> reading.meta("members").orElse(""));
+        return withCopy(copy, "read", reading -> reading.meta("members").orElse(""));
     }
 
-    /** Replaces the note on the members of the cluster in a backup; an empty one deletes it. */
-    public static void noteMembers(Path copy, String note) {
-        use(copy, "note the members in", writing -> {
+    /** Records the cluster membership in a backup. An empty text deletes the record. */
+    public static void writeMembers(Path copy, String note) {
+        withCopy(copy, "note the members in", writing -> {
             writing.run("DELETE FROM meta WHERE name = 'members'");
             return note.isEmpty() ? 0 : writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
         });
     }
 
-    /** Ends all sessions in a backup: some may have been ended after it was written. */
+    /** Ends all sessions in a backup, because users may have logged out after it was written. */
     public static void endSessions(Path copy) {
-        use(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
+        withCopy(copy, "end the sessions in", writing -> writing.run("DELETE FROM sessions"));
     }
 
     /** Assigns a copy to another node, for {@link SalesDatabase#install} there. The copy is durable on return. */
@@ -121,8 +124,8 @@ public final class StateCopy {
         }
     }
 
-    /** @param action what cannot be done with the copy if it does not open */
-    private static <T> T use(Path copy, String action, Function<Statements, T> work) {
+    /** Opens a copy and runs some work on it. {@code action} names that work in the error message. */
+    private static <T> T withCopy(Path copy, String action, Function<Statements, T> work) {
         try (Statements statements = open(copy)) {
             return work.apply(statements);
         } catch (SQLException e) {

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import org.sqlite.SQLiteConfig;
 
-/** Opens and prepares the SQLite file of a state, and reads its metadata. */
+/** Opens and prepares a node's SQLite file, and reads its metadata. */
 final class StateFile {
     private static final int SCHEMA = 2;
     /** A checkpoint runs when the write-ahead log has this many pages of 4 KiB. */
@@ -29,16 +29,16 @@ final class StateFile {
         config.setSynchronous(SQLiteConfig.SynchronousMode.NORMAL);
         config.setBusyTimeout(readOnly ? READER_TIMEOUT_MILLIS : WRITER_TIMEOUT_MILLIS);
         config.enforceForeignKeys(false);
-        // otherwise the driver queries the generated keys after each insert
+        // Otherwise the driver queries the generated keys after each insert.
         config.setGetGeneratedKeys(false);
         Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file, config.toProperties());
         try (Statement statement = connection.createStatement()) {
             if (readOnly) {
                 statement.execute("PRAGMA query_only = true");
             } else {
-                // sales change the same pages again and again: a checkpoint writes each once for many transactions
+                // Sales change the same pages again and again: a checkpoint writes each once for many transactions.
                 statement.execute("PRAGMA wal_autocheckpoint = " + CHECKPOINT_PAGES);
-                // each sale changes four indexes, and a refused batch is rolled back: both need cache
+                // Each sale changes four indexes, and a refused batch is rolled back: both need cache.
                 statement.execute("PRAGMA cache_size = -" + CACHE_KIB);
                 statement.execute("PRAGMA temp_store = MEMORY");
             }

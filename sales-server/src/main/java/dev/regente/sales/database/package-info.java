@@ -1,6 +1,6 @@
 /**
- * The state that results from the log's commands, read with a {@link dev.regente.sales.database.SalesView}:
- * {@link dev.regente.sales.database.SalesDatabase} is the SQLite file of one node,
- * {@link dev.regente.sales.database.SharedDatabase} a PostgreSQL database for all.
+ * Stores the sales data that results from applying the log's commands. {@link dev.regente.sales.database.SalesDatabase}
+ * is one node's SQLite file, and {@link dev.regente.sales.database.SharedDatabase} is a PostgreSQL database that all
+ * nodes share. Both are queried through a {@link dev.regente.sales.database.SalesView}.
  */
 package dev.regente.sales.database;

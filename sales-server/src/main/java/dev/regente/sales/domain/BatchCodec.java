@@ -14,7 +14,7 @@ final class BatchCodec {
 
     private BatchCodec() {}
 
-    static Value.Rec record(Command.RecordBatch batch) {
+    static Value.Rec toRecord(Command.RecordBatch batch) {
         Map<String, Integer> sellers = new LinkedHashMap<>();
         Map<String, Integer> stores = new LinkedHashMap<>();
         List<Value> sales = new ArrayList<>();
@@ -54,7 +54,7 @@ final class BatchCodec {
         return indexes.get(text);
     }
 
-    static Command.RecordBatch command(Value.Rec rec) {
+    static Command.RecordBatch fromRecord(Value.Rec rec) {
         List<Cpf> sellers =
                 rec.seq("sellers").stream().map(seller -> new Cpf(text(seller))).toList();
         List<String> stores = rec.seq("stores").stream().map(BatchCodec::text).toList();

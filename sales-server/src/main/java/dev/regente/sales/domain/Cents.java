@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 /** An amount of money in cents, without floating point. */
 public record Cents(long value) {
 
-    /** The largest amount, 99,999,999.99: the first program of this kind stored ten digits. */
+    /** The largest amount, 99,999,999.99, which has ten digits. */
     public static final long MAX = 9_999_999_999L;
 
     private static final int MAX_TEXT = 32;

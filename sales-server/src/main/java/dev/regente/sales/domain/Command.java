@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A command in an entry of the log. It contains every value on which its decision depends, except the state that
- * earlier entries left: the coordinator reads its clock, time zone, hashes and random tokens before it proposes the
+ * A command in the log. It carries every input that its result depends on, apart from the state left by earlier
+ * entries. The coordinator therefore reads its clock, computes hashes and draws random tokens before it proposes a
  * command. {@code atMillis} is the coordinator's wall-clock time in milliseconds since 1970, for the audit trail.
  */
 public sealed interface Command {
@@ -43,8 +43,8 @@ public sealed interface Command {
     }
 
     /**
-     * Closes an account: ends its sessions and refuses its password. Its sales stay. A new password from a manager opens
-     * it again.
+     * Closes an account: ends its sessions and refuses its password. Its sales stay. A new password from a manager
+     * opens it again.
      *
      * @param by a manager; empty for an operator of a node
      */
@@ -66,7 +66,7 @@ public sealed interface Command {
      *
      * @param id chosen by the client, to detect repeats
      * @param contentHash of the client's request, to distinguish a repeat from another batch with the same id
-     * @param by a manager, who may record for every seller, or the seller of all sales
+     * @param by a manager, who may record forevery seller, or the seller of all sales
      * @param source the import to which the batch belongs, if any
      */
     record RecordBatch(
@@ -78,7 +78,7 @@ public sealed interface Command {
             long atMillis,
             Optional<Source> source)
             implements Command {
-        /** The most sales of one batch. */
+        /** The maximum number of sales in a batch. */
         public static final int MAX_SALES = 1000;
 
         public RecordBatch {

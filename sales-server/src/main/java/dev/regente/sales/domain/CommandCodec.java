@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Encodes commands for the log, as a {@link Value} record with a layout version. */
+/** Encodes commands for the log, each as a {@link Value} record with a format version, which is called its layout. */
 public final class CommandCodec {
-    /** The layout of version 0.1 of the program. Old layouts remain readable for ever. */
+    /** The layout of version 0.1 of the program. Old layouts remain readable forever. */
     public static final long VERSION = 1;
 
     /**
-     * The layout with {@link Sale.Details} and imports that can be voided. Version 0.1 cannot read it, so nothing is
+     * The layout with {@link Sale.Details} and imports that can be voided. Release 0.1 cannot read it, so nothing is
      * written in it until every voter has reported that it can. The same holds for each later layout.
      */
     public static final long RETURNS = 2;
 
-    /** The layout with closed accounts. Version 0.2 cannot read it. */
+    /** The layout with closed accounts. Release 0.2 cannot read it. */
     public static final long CLOSED_ACCOUNTS = 3;
 
     /** The newest layout that this program reads. */
@@ -29,10 +29,10 @@ public final class CommandCodec {
     private CommandCodec() {}
 
     public static Value.Bytes encode(Command command) {
-        return Value.of(ValueCodec.encode(record(command).with("v", layout(command))));
+        return Value.of(ValueCodec.encode(toRecord(command).with("v", layout(command))));
     }
 
-    /** The oldest layout that has this command. */
+    /** Returns the oldest layout that has this command. */
     public static long layout(Command command) {
         if (command instanceof Command.CloseAccount) {
             return CLOSED_ACCOUNTS;
@@ -58,13 +58,13 @@ public final class CommandCodec {
             if (rec.num("v") < VERSION || rec.num("v") > NEWEST) {
                 throw new IllegalArgumentException("layout " + rec.num("v") + ", but this program reads " + NEWEST);
             }
-            return command(rec);
+            return fromRecord(rec);
         } catch (ClassCastException | java.time.DateTimeException | ArithmeticException e) {
             throw new IllegalArgumentException("a field of the wrong kind: " + e.getMessage(), e);
         }
     }
 
-    private static Value.Rec record(Command command) {
+    private static Value.Rec toRecord(Command command) {
         if (command instanceof Command.RegisterUser c) {
             return Value.rec("register-user")
                     .with("user", user(c.user()))
@@ -86,7 +86,7 @@ public final class CommandCodec {
                     .with("today", c.today().toString())
                     .with("at", c.atMillis());
         } else if (command instanceof Command.RecordBatch c) {
-            return BatchCodec.record(c);
+            return BatchCodec.toRecord(c);
         } else if (command instanceof Command.NoteFailedLogin c) {
             return Value.rec("note-failed-login").with("cpf", c.cpf().digits()).with("at", c.atMillis());
         } else if (command instanceof Command.ChangePassword c) {
@@ -135,7 +135,7 @@ public final class CommandCodec {
         return new Sale.Voiding(new Cpf(rec.text("by")), rec.text("reason"), rec.num("at"));
     }
 
-    private static Command command(Value.Rec rec) {
+    private static Command fromRecord(Value.Rec rec) {
         return switch (rec.name()) {
             case "register-user" -> new Command.RegisterUser(user(rec.rec("user")), cpf(rec.text("by")), rec.num("at"));
             case "first-manager" -> new Command.FirstManager(user(rec.rec("user")), rec.num("at"));
@@ -146,7 +146,7 @@ public final class CommandCodec {
             case "close-session" -> new Command.CloseSession((Value.Bytes) rec.get("token"));
             case "record-sale" ->
                 new Command.RecordSale(sale(rec.rec("sale")), LocalDate.parse(rec.text("today")), rec.num("at"));
-            case BatchCodec.NAME -> BatchCodec.command(rec);
+            case BatchCodec.NAME -> BatchCodec.fromRecord(rec);
             case "note-failed-login" -> new Command.NoteFailedLogin(new Cpf(rec.text("cpf")), rec.num("at"));
             case "change-password" ->
                 new Command.ChangePassword(
@@ -214,7 +214,7 @@ public final class CommandCodec {
         return new Store(rec.text("id"), rec.text("name"), rec.text("cnpj"), rec.text("chain"));
     }
 
-    /** A command never contains a voided sale: voiding is a command of its own. */
+    /** Returns a command never contains a voided sale: voiding is a command of its own. */
     private static Value.Rec sale(Sale sale) {
         Value.Rec rec = Value.rec("sale")
                 .with("id", sale.id())
@@ -229,7 +229,7 @@ public final class CommandCodec {
         return sale.hasDetails() ? rec.with("more", details(sale.details())) : rec;
     }
 
-    /** Encodes the rare fields as a sequence without names, for single sales and batches. */
+    /** Encodes the optional details of a sale as a sequence without names, for single sales and batches. */
     static Value.Seq details(Sale.Details details) {
         return new Value.Seq(List.of(
                 Value.of(details.returned() ? 1 : 0),

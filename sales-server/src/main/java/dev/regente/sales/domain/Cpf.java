@@ -21,18 +21,18 @@ public record Cpf(String digits) implements Comparable<Cpf> {
         return new Cpf(text.length() == LENGTH ? text : text.replaceAll("[\\s.-]", ""));
     }
 
-    /** Whether the last two digits are the check digits of the first nine. */
+    /** Returns whether the last two digits are the check digits of the first nine. */
     public boolean hasValidCheckDigits() {
-        // eleven equal digits pass the check, but no such number was ever issued
+        // Eleven equal digits pass the check, but no such number was ever issued.
         boolean allEqual = digits.chars().distinct().count() == 1;
-        return !allEqual && digit(9) == check(9) && digit(10) == check(10);
+        return !allEqual && digit(9) == checkDigit(9) && digit(10) == checkDigit(10);
     }
 
     private int digit(int i) {
         return digits.charAt(i) - '0';
     }
 
-    private int check(int count) {
+    private int checkDigit(int count) {
         int sum = 0;
         for (int i = 0; i < count; i++) {
             sum += digit(i) * (count + 1 - i);

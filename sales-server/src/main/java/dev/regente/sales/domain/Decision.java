@@ -2,7 +2,7 @@ package dev.regente.sales.domain;
 
 import java.util.List;
 
-/** The decision about a command, made in the order of the log. */
+/** The result of applying a {@link Command}. All nodes apply commands in log order, and so reach the same decisions. */
 public sealed interface Decision {
 
     /**
@@ -67,7 +67,7 @@ public sealed interface Decision {
      */
     record LoginNoted(long lockedUntilMillis) implements Decision {}
 
-    /** The account is closed, perhaps since before. */
+    /** The account is now closed, or was closed already. */
     record AccountClosed(User user) implements Decision {}
 
     record PasswordChanged() implements Decision {}
@@ -81,7 +81,7 @@ public sealed interface Decision {
     /** The command was declined, and changed nothing. */
     record Declined(Reason reason, String detail) implements Decision {}
 
-    /** The reason why a command was declined. The words are part of the HTTP API. */
+    /** The reason why a command was declined. The codes are part of the HTTP API. */
     enum Reason {
         UNKNOWN_USER("unknown-user"),
         UNKNOWN_STORE("unknown-store"),
@@ -98,7 +98,7 @@ public sealed interface Decision {
         /** The sale was already voided, by another manager or for another reason. */
         ALREADY_VOID("already-void"),
         ACCOUNT_CLOSED("account-closed"),
-        /** Managers do not close their own account, so that one of them is always left. */
+        /** Managers cannot close their own account, so that at least one manager always remains. */
         OWN_ACCOUNT("own-account"),
         NOT_A_MANAGER("not-a-manager"),
         NOT_A_SELLER("not-a-seller"),
@@ -117,7 +117,7 @@ public sealed interface Decision {
             this.word = word;
         }
 
-        /** The word in HTTP responses. */
+        /** Returns the code used in HTTP responses. */
         public String word() {
             return word;
         }

@@ -26,14 +26,15 @@ public final class DemoData {
 
     private DemoData() {}
 
-    /** Whether this is the published login of a sample user. */
+    /** Returns whether this is the published login of a sample user. */
     public static boolean isLogin(Cpf cpf, String password) {
         return password.equals(PASSWORD)
                 && seed("").users().stream().anyMatch(user -> user.cpf().equals(cpf));
     }
 
     /**
-     * The command that loads the sample data, with the last sale on this day and the others in the 75 days before.
+     * Returns the command that loads the sample data, with the last sale on this day and the others in the 75 days
+     * before.
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */
@@ -48,7 +49,7 @@ public final class DemoData {
     }
 
     /**
-     * The command that loads the sample data with fixed dates, for runs that must be repeatable.
+     * Returns the command that loads the sample data with fixed dates, for runs that must be repeatable.
      *
      * @param passwordHash the hash of {@link #PASSWORD}, for all users
      */

@@ -15,7 +15,7 @@ public final class InvalidInput extends IllegalArgumentException {
         this.field = field;
     }
 
-    /** The name of the invalid field. */
+    /** Returns the name of the invalid field. */
     public String field() {
         return field;
     }

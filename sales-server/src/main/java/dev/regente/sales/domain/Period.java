@@ -11,7 +11,7 @@ import java.time.LocalDate;
 public record Period(LocalDate from, LocalDate to) {
 
     /** All valid dates. */
-    public static final Period ALWAYS = new Period(Texts.FIRST_DATE, Texts.LAST_DATE);
+    public static final Period ALWAYS = new Period(InputValidation.FIRST_DATE, InputValidation.LAST_DATE);
 
     /** Throws if the end is before the start. */
     public Period {

@@ -9,7 +9,7 @@ public enum Role {
     /** Sees totals, voids sales, adds chains, stores and other managers. */
     MANAGER;
 
-    /** The word in HTTP requests and responses: {@code seller} or {@code manager}. */
+    /** Returns the role's name in HTTP requests and responses: {@code seller} or {@code manager}. */
     public String word() {
         return name().toLowerCase(Locale.ROOT);
     }

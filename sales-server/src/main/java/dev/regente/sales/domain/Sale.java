@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param product a short description; may be empty
  * @param note may be empty
  * @param voided who voided it, why and when; empty for a valid sale
- * @param details the rare fields
+ * @param details return, payment and customer information, which most sales lack
  */
 public record Sale(
         String id,
@@ -31,7 +31,7 @@ public record Sale(
     }
 
     /**
-     * The fields that few sales have; texts may be empty. Version 0.1 cannot read a sale with any of them.
+     * The fields that few sales have; texts may be empty. Release 0.1 cannot read a sale with any of them.
      *
      * @param returned whether this is a return: the amount was paid out, and totals subtract it
      * @param original the id of the returned sale
@@ -39,33 +39,33 @@ public record Sale(
      * @param customer the name of the customer
      */
     public record Details(boolean returned, String original, String payment, String customer) {
-        /** No rare fields. */
+        /** The details of a sale that has none. */
         public static final Details NOTHING = new Details(false, "", "", "");
     }
 
-    /** Whether the sale has rare fields. */
+    /** Returns whether the sale is a return, or has a payment method or a customer. */
     public boolean hasDetails() {
         return !details.equals(Details.NOTHING);
     }
 
-    /** The contribution to totals, in cents; negative for a return. */
+    /** Returns the contribution to totals, in cents; negative for a return. */
     public long cents() {
         return details.returned() ? -amount.value() : amount.value();
     }
 
     /**
-     * The voiding of a sale or an import.
+     * Who voided a sale or an import, why and when.
      *
      * @param atMillis wall-clock time of the coordinator that accepted it, in milliseconds since 1970
      */
     public record Voiding(Cpf by, String reason, long atMillis) {}
 
-    /** The same sale, voided. */
+    /** Returns the same sale, voided. */
     public Sale voidedBy(Voiding by) {
         return new Sale(id, seller, store, amount, date, dateGiven, product, note, Optional.of(by), details);
     }
 
-    /** The same sale, valid again. */
+    /** Returns the same sale, valid again. */
     public Sale notVoided() {
         return new Sale(id, seller, store, amount, date, dateGiven, product, note, Optional.empty(), details);
     }

@@ -18,10 +18,10 @@ record SaleRules(SalesState state) {
         Optional<Declined> refusal = checkOpen(sale.seller())
                 .or(() -> checkSale(sale, command.today()))
                 .or(() -> checkReturn(sale));
-        if (refusal.isEmpty() && state.addIfFree(sale)) {
+        if (refusal.isEmpty() && state.addIfAbsent(sale)) {
             return new Decision.SaleRecorded(sale, false);
         }
-        // a repeat gets the first decision, even if the sale would be declined today
+        // A retry gets the original decision, even if the sale would be declined today.
         Optional<Sale> first = state.sale(sale.id());
         if (first.isPresent()) {
             return sameContent(first.get(), sale) ? new Decision.SaleRecorded(first.get(), true) : otherContent(sale);
@@ -43,7 +43,7 @@ record SaleRules(SalesState state) {
         if (sale.amount().value() <= left) {
             return Optional.empty();
         }
-        // sellers see the amounts of their own sales only
+        // Do not reveal the amount of another seller's sale.
         boolean own = sold.get().seller().equals(sale.seller());
         return Optional.of(new Declined(
                 Reason.RETURN_TOO_LARGE,
@@ -52,7 +52,10 @@ record SaleRules(SalesState state) {
                         : "that is more than can come back of sale " + original));
     }
 
-    /** Declines what a user began before the account was closed. Managers may still import the sales of that user. */
+    /**
+     * Declines a request that was still in flight when the user's account was closed. Managers may still import that
+     * user's sales.
+     */
     private Optional<Declined> checkOpen(Cpf user) {
         return state.user(user).filter(User::isClosed).map(closed -> accountClosed());
     }
@@ -61,7 +64,10 @@ record SaleRules(SalesState state) {
         return new Declined(Reason.ACCOUNT_CLOSED, "the account is closed; a manager can open it again");
     }
 
-    /** Whether a repeat is the same sale. A date that it does not give is ignored: the current date may differ. */
+    /**
+     * Returns whether a retry describes the same sale. If the client sent no date, dates are ignored, because the day
+     * may have changed.
+     */
     private static boolean sameContent(Sale first, Sale repeat) {
         boolean sameDate = repeat.dateGiven() ? repeat.date().equals(first.date()) : !first.dateGiven();
         return sameDate
@@ -148,7 +154,7 @@ record SaleRules(SalesState state) {
         return finishBatch(index, command, newSales);
     }
 
-    /** The fast path for nearly every import: adds all sales at once if all are new and valid. */
+    /** Returns the fast path for nearly every import: adds all sales at once if all are new and valid. */
     private boolean addAllIfNew(Command.RecordBatch command, Role role) {
         for (Sale sale : command.sales()) {
             boolean allowed = role == Role.MANAGER || sale.seller().equals(command.by());
@@ -156,7 +162,7 @@ record SaleRules(SalesState state) {
                 return false;
             }
         }
-        return state.addAllIfFree(command.sales());
+        return state.addAllIfAbsent(command.sales());
     }
 
     private Decision finishBatch(long index, Command.RecordBatch command, List<Sale> newSales) {

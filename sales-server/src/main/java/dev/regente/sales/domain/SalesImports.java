@@ -10,7 +10,7 @@ import java.util.Optional;
  * sales, so that no log entry blocks a node for long. Sales that were voided individually stay as they are.
  */
 public record SalesImports(SalesState state) {
-    /** The most sales that one command changes. */
+    /** The maximum number of sales that one command changes. */
     public static final int STEP = 2000;
 
     /** Records that these sales belong to an import. */

@@ -9,11 +9,11 @@ import java.util.Optional;
  * equal decisions and equal new states, on every node and at every replay. Not thread-safe; throws no exceptions of its
  * own.
  *
- * <p>A repeat of a sale, chain, store or void with the same content gets the first decision. The id of a declined sale
- * can be used again.
+ * <p>Repeating a command for a sale, chain, store or void with the same content returns the original decision. The id
+ * of a declined sale can be used again.
  */
 public final class SalesMachine {
-    /** The most sessions of a user; one more ends the one that would expire first. */
+    /** The maximum number of sessions per user. A further login ends the session that would expire first. */
     public static final int MAX_SESSIONS_PER_USER = 16;
 
     /** The number of consecutive wrong passwords that locks an account. */
@@ -45,7 +45,7 @@ public final class SalesMachine {
         if (command instanceof Command.RecordSale record) {
             return sales.record(record);
         } else if (command instanceof Command.OpenSession open) {
-            return open(open);
+            return openSession(open);
         } else if (command instanceof Command.CloseSession close) {
             state.closeSession(close.tokenHash());
             return new Decision.SessionClosed();
@@ -58,7 +58,7 @@ public final class SalesMachine {
         } else if (command instanceof Command.RestoreImport restoring) {
             return imports.restoreNext(index, restoring);
         } else if (command instanceof Command.NoteFailedLogin failed) {
-            return noteFailure(index, failed);
+            return recordFailedLogin(index, failed);
         } else if (command instanceof Command.ChangePassword change) {
             return changePassword(index, change);
         } else if (command instanceof Command.CloseAccount close) {
@@ -66,7 +66,7 @@ public final class SalesMachine {
         } else if (command instanceof Command.RegisterUser register) {
             return register(index, register);
         } else if (command instanceof Command.FirstManager first) {
-            return firstManager(index, first);
+            return createFirstManager(index, first);
         } else if (command instanceof Command.AddChain add) {
             return addChain(index, add);
         } else if (command instanceof Command.AddStore add) {
@@ -91,7 +91,7 @@ public final class SalesMachine {
         return new Decision.UserRegistered(user);
     }
 
-    private Decision firstManager(long index, Command.FirstManager command) {
+    private Decision createFirstManager(long index, Command.FirstManager command) {
         if (state.hasManager()) {
             return new Declined(Reason.MANAGER_EXISTS, "there is a manager already, who can create others");
         }
@@ -104,7 +104,7 @@ public final class SalesMachine {
         return new Decision.UserRegistered(command.user());
     }
 
-    private Decision open(Command.OpenSession command) {
+    private Decision openSession(Command.OpenSession command) {
         Session session = command.session();
         state.dropSessionsExpiredAt(command.atMillis());
         Optional<User> user = state.user(session.cpf());
@@ -129,7 +129,7 @@ public final class SalesMachine {
         return new Decision.SessionOpened(user.get());
     }
 
-    private Decision noteFailure(long index, Command.NoteFailedLogin command) {
+    private Decision recordFailedLogin(long index, Command.NoteFailedLogin command) {
         Cpf cpf = command.cpf();
         if (state.user(cpf).isEmpty()) {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
@@ -240,7 +240,7 @@ public final class SalesMachine {
             return new Declined(Reason.NOT_EMPTY, "sample data is only loaded into an empty system");
         }
         for (User user : seed.users()) {
-            // the operator may have created a manager with this CPF, whose account stays as it is
+            // The operator may have created a manager with this CPF, whose account stays as it is.
             if (state.user(user.cpf()).isEmpty()) {
                 state.put(user);
             }

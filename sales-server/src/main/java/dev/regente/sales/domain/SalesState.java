@@ -15,25 +15,25 @@ public interface SalesState {
 
     Optional<Store> store(String id);
 
-    /** The sale with this id, void or not. */
+    /** Returns the sale with this id, void or not. */
     Optional<Sale> sale(String id);
 
     Optional<Batch> batch(String id);
 
-    /** The recent wrong passwords for this account. */
+    /** Returns the recent wrong passwords for this account. */
     Optional<LoginFailures> failures(Cpf cpf);
 
-    /** Whether there is a manager whose account is open. */
+    /** Returns whether there is a manager whose account is open. */
     boolean hasManager();
 
-    /** Whether this is the account of a manager, and open. */
+    /** Returns whether this is the account of a manager, and open. */
     default boolean isManager(Cpf cpf) {
         return user(cpf)
                 .filter(user -> user.role() == Role.MANAGER && !user.isClosed())
                 .isPresent();
     }
 
-    /** Whether there are no chains, stores and sales. */
+    /** Returns whether there are no chains, stores and sales. */
     boolean isEmpty();
 
     void put(User user);
@@ -48,7 +48,7 @@ public interface SalesState {
     void add(Sale sale);
 
     /** Adds a sale if its id is new; returns whether it was. */
-    default boolean addIfFree(Sale sale) {
+    default boolean addIfAbsent(Sale sale) {
         if (sale(sale.id()).isPresent()) {
             return false;
         }
@@ -57,7 +57,7 @@ public interface SalesState {
     }
 
     /** Adds all sales if their ids are new and distinct, otherwise none; returns whether it added them. */
-    default boolean addAllIfFree(List<Sale> sales) {
+    default boolean addAllIfAbsent(List<Sale> sales) {
         boolean free = sales.stream().map(Sale::id).distinct().count() == sales.size()
                 && sales.stream().noneMatch(sale -> sale(sale.id()).isPresent());
         if (free) {
@@ -72,7 +72,7 @@ public interface SalesState {
     /** Marks a voided sale as valid. */
     void markValid(Sale sale);
 
-    /** The sum of the valid returns of this sale, in cents. */
+    /** Returns the sum of the valid returns of this sale, in cents. */
     long returned(String sale);
 
     Optional<Import> imported(String id);
@@ -80,17 +80,18 @@ public interface SalesState {
     void put(Import changed);
 
     /**
-     * Assigns the {@code sales} sales that were added last to an import.
+     * Assigns the most recently added sales to an import.
      *
+     * @param sales the number of these sales
      * @param cents their sum
      */
     void addToImport(String id, int sales, long cents);
 
     /**
-     * The first sales of an import with this void, in the order of the log.
+     * Returns the first sales of an import that have the given void status, in log order.
      *
-     * @param voided the void; empty for valid sales
-     * @param limit the most sales
+     * @param voided the voiding to match; empty for valid sales
+     * @param limit the maximum number of sales
      */
     List<Sale> ofImport(String id, Optional<Sale.Voiding> voided, int limit);
 
@@ -120,15 +121,15 @@ public interface SalesState {
      * A line of the audit trail.
      *
      * @param index the index of the log entry
-     * @param what {@code register-user}, {@code first-manager}, {@code change-password}, {@code lock-account},
-     *     {@code close-account}, {@code void-sale}, {@code void-import}, {@code restore-import}, {@code import-batch}, {@code add-chain},
-     *     {@code add-store} or {@code seed}
+     * @param what {@code register-user}, {@code first-manager}, {@code change-password}, {@code lock-account}, {@code
+     *     close-account}, {@code void-sale}, {@code void-import}, {@code restore-import}, {@code import-batch}, {@code
+     *     add-chain}, {@code add-store} or {@code seed}
      * @param subject the id of the changed object
      * @param by the CPF of the user who made the change; empty for a seller who signed up and for an operator
      * @param reason the given reason, if the change requires one
      */
     record Audit(long index, String what, String subject, String by, String reason, long atMillis) {
-        /** A line about voiding or restoring. */
+        /** Creates an audit line for voiding or restoring. */
         Audit(long index, String what, String subject, Sale.Voiding by) {
             this(index, what, subject, by.by().digits(), by.reason(), by.atMillis());
         }

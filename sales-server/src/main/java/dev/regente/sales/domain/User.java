@@ -7,14 +7,14 @@ package dev.regente.sales.domain;
  */
 public record User(Cpf cpf, String name, int birthYear, Role role, String passwordHash) {
 
-    /** In place of the password's hash: no password has it. */
+    /** The value stored instead of a password hash for a closed account. No password matches it. */
     public static final String CLOSED = "closed";
 
     public boolean isClosed() {
         return passwordHash.equals(CLOSED);
     }
 
-    /** The same user with another password. */
+    /** Returns the same user with another password. */
     User withPassword(String newHash) {
         return new User(cpf, name, birthYear, role, newHash);
     }

@@ -1,6 +1,6 @@
 /**
- * The rules of the sales system: who may record what, and the decisions. No clocks, randomness, threads, I/O or
- * logging; every decision depends only on the entry and on the state that earlier entries left, so all nodes decide
- * alike.
+ * The business rules of the sales system: the commands, who may issue them, and their results. The package uses no
+ * clock, randomness, thread, I/O or logging. A result depends only on the command and on the state left by earlier
+ * commands, so all nodes reach the same result.
  */
 package dev.regente.sales.domain;

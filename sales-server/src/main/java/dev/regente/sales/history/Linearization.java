@@ -28,12 +28,13 @@ final class Linearization<S> {
     /**
      * A request.
      *
-     * @param came the time of its answer; {@link #NEVER} if there was none
+     * @param startNanos the time when it was sent
+     * @param endNanos the time of its answer; {@link #NEVER} if there was none
      * @param effect returns the next state; null if the answer does not fit the state
      */
-    record Call<S>(Object what, long asked, long came, UnaryOperator<S> effect) {
+    record Call<S>(Object what, long startNanos, long endNanos, UnaryOperator<S> effect) {
         boolean answered() {
-            return came != NEVER;
+            return endNanos != NEVER;
         }
     }
 
@@ -71,7 +72,7 @@ final class Linearization<S> {
 
     private Linearization(List<Call<S>> history) {
         calls = new ArrayList<>(history);
-        calls.sort(Comparator.<Call<S>>comparingLong(Call::asked).thenComparingLong(Call::came));
+        calls.sort(Comparator.<Call<S>>comparingLong(Call::startNanos).thenComparingLong(Call::endNanos));
         unplaced = (int) calls.stream().filter(Call::answered).count();
     }
 
@@ -126,7 +127,7 @@ final class Linearization<S> {
     private Step<S> append(Step<S> from, int index) {
         Call<S> call = calls.get(index);
         S after = call.effect().apply(from.state);
-        // a request without an answer and without an effect may as well be left out
+        // A request without an answer and without an effect may as well be left out.
         if (after == null || (!call.answered() && after.equals(from.state))) {
             return null;
         }
@@ -146,19 +147,22 @@ final class Linearization<S> {
         }
     }
 
-    /** The requests that may follow: all that started before any other was answered, those without an answer last. */
+    /**
+     * Returns the requests that can come next: those that started before any remaining request was answered. Unanswered
+     * ones are last.
+     */
     private List<Integer> candidates() {
         List<Integer> candidates = new ArrayList<>();
         long firstAnswer = NEVER;
         for (int i = done.nextClearBit(0); i < calls.size(); i = done.nextClearBit(i + 1)) {
             Call<S> call = calls.get(i);
-            if (call.asked() > firstAnswer) {
+            if (call.startNanos() > firstAnswer) {
                 break;
             }
-            firstAnswer = Math.min(firstAnswer, call.came());
+            firstAnswer = Math.min(firstAnswer, call.endNanos());
             candidates.add(i);
         }
-        candidates.sort(Comparator.comparingLong(i -> calls.get(i).came()));
+        candidates.sort(Comparator.comparingLong(i -> calls.get(i).endNanos()));
         return candidates;
     }
 }

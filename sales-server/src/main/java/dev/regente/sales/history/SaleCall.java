@@ -8,15 +8,22 @@ import java.util.Locale;
  *
  * @param client the name of the client
  * @param sale the id of the sale; empty for a total
- * @param cents the amount of the sale, {@link #NOT_TOLD} if the answer does not contain it; or the total
+ * @param cents the amount of the sale, {@link #UNKNOWN_AMOUNT} if the answer does not contain it; or the total
  * @param count the number of sales in a total
- * @param asked the time of the request, in nanoseconds of a clock that all clients share
- * @param came the time of the answer; meaningless if there was none
+ * @param startNanos the time of the request, in nanoseconds of a clock that all clients share
+ * @param endNanos the time of the answer; meaningless if there was none
  */
 public record SaleCall(
-        String client, Request request, String sale, long cents, long count, Answer answer, long asked, long came) {
+        String client,
+        Request request,
+        String sale,
+        long cents,
+        long count,
+        Answer answer,
+        long startNanos,
+        long endNanos) {
     /** The value of {@code cents} if the answer does not contain the amount. */
-    public static final long NOT_TOLD = -1;
+    public static final long UNKNOWN_AMOUNT = -1;
 
     /** The kind of a request. */
     public enum Request {
@@ -50,27 +57,29 @@ public record SaleCall(
         NONE
     }
 
-    /** A request to record a sale; answered by DONE, REPEAT, OTHER_CONTENT or NONE. */
-    public static SaleCall recording(String client, String sale, long cents, Answer answer, long asked, long came) {
-        return new SaleCall(client, Request.RECORD, sale, cents, 0, answer, asked, came);
+    /** Returns a request to record a sale; answered by DONE, REPEAT, OTHER_CONTENT or NONE. */
+    public static SaleCall recording(
+            String client, String sale, long cents, Answer answer, long startNanos, long endNanos) {
+        return new SaleCall(client, Request.RECORD, sale, cents, 0, answer, startNanos, endNanos);
     }
 
-    /** A request to void a sale; answered by DONE, REPEAT, ABSENT or NONE. */
-    public static SaleCall voiding(String client, String sale, Answer answer, long asked, long came) {
-        return new SaleCall(client, Request.VOID, sale, 0, 0, answer, asked, came);
+    /** Returns a request to void a sale; answered by DONE, REPEAT, ABSENT or NONE. */
+    public static SaleCall voiding(String client, String sale, Answer answer, long startNanos, long endNanos) {
+        return new SaleCall(client, Request.VOID, sale, 0, 0, answer, startNanos, endNanos);
     }
 
-    /** A request to show a sale; answered by STANDS, VOIDED or ABSENT. */
-    public static SaleCall looking(String client, String sale, Answer answer, long cents, long asked, long came) {
-        return new SaleCall(client, Request.LOOK, sale, cents, 0, answer, asked, came);
+    /** Returns a request to show a sale; answered by STANDS, VOIDED or ABSENT. */
+    public static SaleCall looking(
+            String client, String sale, Answer answer, long cents, long startNanos, long endNanos) {
+        return new SaleCall(client, Request.LOOK, sale, cents, 0, answer, startNanos, endNanos);
     }
 
-    /** A request for the total that was answered. */
-    public static SaleCall totalling(String client, long count, long cents, long asked, long came) {
-        return new SaleCall(client, Request.TOTAL, "", cents, count, Answer.SUM, asked, came);
+    /** Returns a request for the total that was answered. */
+    public static SaleCall totalling(String client, long count, long cents, long startNanos, long endNanos) {
+        return new SaleCall(client, Request.TOTAL, "", cents, count, Answer.SUM, startNanos, endNanos);
     }
 
-    /** Whether the answer proves that the sale was recorded. */
+    /** Returns whether the answer proves that the sale was recorded. */
     public boolean provesRecorded() {
         return switch (answer) {
             case DONE, REPEAT, STANDS, VOIDED, OTHER_CONTENT -> true;
@@ -85,6 +94,6 @@ public record SaleCall(
                 ? word + " = " + count + " sales, " + cents + " cents"
                 : word + " " + sale + (cents > 0 ? " of " + cents : "") + " = "
                         + answer.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-        return client + ": " + what + " [" + asked + ".." + (answer == Answer.NONE ? "" : came) + "]";
+        return client + ": " + what + " [" + startNanos + ".." + (answer == Answer.NONE ? "" : endNanos) + "]";
     }
 }

@@ -9,15 +9,15 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
 /**
- * The history of all requests to one sales service, and a check that it is linearizable: that one order of the requests
- * explains every answer, and no request comes before one that was answered earlier than it started. Then no
- * acknowledged sale is lost or doubled.
+ * Records all requests to one sales service, and checks that the history is linearizable. That means that one
+ * sequential order of the requests explains every answer, and respects the order of requests that did not overlap. In a
+ * linearizable history no acknowledged sale is lost or duplicated.
  *
- * <p>Each sale is an object of its own, so a history without totals is checked sale by sale. A total reads all sales at
- * one moment: with totals, the whole history is checked, too. A long history has too many requests for that. So a total
- * without an amount is only compared with the sales around it, see {@link Counts}.
+ * <p>Sales are independent, so a history without totals is checked one sale at a time. A total reads all sales at one
+ * moment, so a history with totals is also checked as a whole. That is too expensive for long histories, which
+ * therefore record only the count of each total; see {@link CountCheck}.
  *
- * <p>Thread-safe. A check takes time and memory up to the budget, and reports if that was not enough.
+ * <p>Thread-safe. A check uses time and memory up to its budget, and reports if the budget was not enough.
  */
 public final class SalesHistory {
     /** The default budget: partial orders to visit for each sale, and for the whole history. */
@@ -52,34 +52,34 @@ public final class SalesHistory {
     }
 
     /** The state of one sale. */
-    private record Entry(boolean there, long cents, boolean voided) {
+    private record Entry(boolean exists, long cents, boolean voided) {
         static final Entry ABSENT = new Entry(false, 0, false);
 
-        /** The state after this request; null if the answer does not fit. */
+        /** Returns the state after this request; null if the answer does not fit. */
         Entry after(SaleCall call) {
             boolean fits =
                     switch (call.answer()) {
-                        case DONE -> call.request() == SaleCall.Request.RECORD ? !there : there && !voided;
+                        case DONE -> call.request() == SaleCall.Request.RECORD ? !exists : exists && !voided;
                         case REPEAT ->
-                            there && (call.request() == SaleCall.Request.RECORD ? cents == call.cents() : voided);
-                        case OTHER_CONTENT -> there && cents != call.cents();
-                        case STANDS -> there && !voided && amountMatches(call);
-                        case VOIDED -> there && voided && amountMatches(call);
-                        case ABSENT -> !there;
+                            exists && (call.request() == SaleCall.Request.RECORD ? cents == call.cents() : voided);
+                        case OTHER_CONTENT -> exists && cents != call.cents();
+                        case STANDS -> exists && !voided && amountMatches(call);
+                        case VOIDED -> exists && voided && amountMatches(call);
+                        case ABSENT -> !exists;
                         case SUM, NONE -> true;
                     };
             if (!fits) {
                 return null;
             }
             return switch (call.request()) {
-                case RECORD -> there ? this : new Entry(true, call.cents(), false);
-                case VOID -> there ? new Entry(true, cents, true) : this;
+                case RECORD -> exists ? this : new Entry(true, call.cents(), false);
+                case VOID -> exists ? new Entry(true, cents, true) : this;
                 case LOOK, TOTAL -> this;
             };
         }
 
         private boolean amountMatches(SaleCall call) {
-            return call.cents() == SaleCall.NOT_TOLD || call.cents() == cents;
+            return call.cents() == SaleCall.UNKNOWN_AMOUNT || call.cents() == cents;
         }
     }
 
@@ -109,13 +109,13 @@ public final class SalesHistory {
     /** Adds a request, in any order. */
     public synchronized void add(SaleCall call) {
         if (call.request() == SaleCall.Request.TOTAL) {
-            (call.cents() == SaleCall.NOT_TOLD ? counts : totals).add(call);
+            (call.cents() == SaleCall.UNKNOWN_AMOUNT ? counts : totals).add(call);
         } else {
             bySale.computeIfAbsent(call.sale(), id -> new ArrayList<>()).add(call);
         }
     }
 
-    /** All requests, in no order. */
+    /** Returns all requests, in no order. */
     public synchronized List<SaleCall> calls() {
         List<SaleCall> all = new ArrayList<>(totals);
         all.addAll(counts);
@@ -123,12 +123,12 @@ public final class SalesHistory {
         return all;
     }
 
-    /** The ids of all sales in requests. */
+    /** Returns the ids of all sales in requests. */
     public synchronized List<String> sales() {
         return List.copyOf(bySale.keySet());
     }
 
-    /** The number of sales that were recorded, as some answer proves. */
+    /** Returns the number of sales that were recorded, as some answer proves. */
     public synchronized long recorded() {
         return bySale.values().stream()
                 .filter(calls -> calls.stream().anyMatch(SaleCall::provesRecorded))
@@ -162,13 +162,13 @@ public final class SalesHistory {
             totals.forEach(call -> all.add(call(call, book -> book.after(call))));
             verdicts.add("all sales", List.of(), Linearization.check(all, new Book(Map.of(), 0, 0), budget));
         }
-        new Counts(bySale.values()).faults(counts).forEach(verdicts::addViolation);
+        new CountCheck(bySale.values()).faults(counts).forEach(verdicts::addViolation);
         return new Judgement(verdicts.worst, verdicts.faults, verdicts.tried);
     }
 
     private static <S> Call<S> call(SaleCall call, UnaryOperator<S> effect) {
         boolean answered = call.answer() != SaleCall.Answer.NONE;
-        return new Call<>(call, call.asked(), answered ? call.came() : Linearization.NEVER, effect);
+        return new Call<>(call, call.startNanos(), answered ? call.endNanos() : Linearization.NEVER, effect);
     }
 
     private static final class Verdicts {

@@ -5,10 +5,10 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
+import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.SalesState;
 import dev.regente.sales.domain.Session;
-import dev.regente.sales.domain.Texts;
 import dev.regente.sales.domain.User;
 import java.security.SecureRandom;
 import java.util.Base64;
@@ -19,18 +19,18 @@ import java.util.concurrent.CompletionStage;
 /** Routes for accounts, passwords and sessions. */
 final class AccountRoutes {
     private static final int TOKEN_BYTES = 32;
-    /** The burst of failed logins for one CPF; afterwards one more every 30 seconds. */
+    /** The number of failed logins allowed at once for one CPF. After that, one more is allowed every 30 seconds. */
     static final int MAX_FAILURES = 10;
 
-    private final Services services;
-    private final Api api;
-    private final Passwords passwords;
+    private final RouteContext services;
+    private final SalesGateway api;
+    private final PasswordHasher passwords;
     /** Failed logins for each CPF, from all clients together. An attempt counts as failed until it succeeds. */
-    private final RateLimit<Cpf> failedLogins = new RateLimit<>(new Rate(MAX_FAILURES / 300.0, MAX_FAILURES));
+    private final TokenBuckets<Cpf> failedLogins = new TokenBuckets<>(new Rate(MAX_FAILURES / 300.0, MAX_FAILURES));
 
     private final SecureRandom random = new SecureRandom();
 
-    AccountRoutes(Services services, Api api, Passwords passwords) {
+    AccountRoutes(RouteContext services, SalesGateway api, PasswordHasher passwords) {
         this.services = services;
         this.api = api;
         this.passwords = passwords;
@@ -39,14 +39,15 @@ final class AccountRoutes {
     // ---- sessions
 
     /**
-     * Refuses the sample users' password, which everybody can read in the documents, if other machines reach this node.
-     * Every node that the request passes does so, because a coordinator may be reached from its own machine only.
+     * Wraps the login route to refuse the published sample password if this node is reachable from other machines. The
+     * check runs on every node that the request passes through, because the coordinator itself may listen on loopback
+     * only.
      */
-    Routes.Route withoutSampleLogins(Routes.Route route) {
+    RouteTable.Route withoutSampleLogins(RouteTable.Route route) {
         return services.accounts().sampleLogins()
                 ? route
                 : exchange -> {
-                    Body body = Body.of(exchange, "cpf", "password");
+                    JsonBody body = JsonBody.of(exchange, "cpf", "password");
                     if (DemoData.isLogin(Cpf.parse(body.text("cpf")), body.text("password"))) {
                         throw Problem.of(
                                 403,
@@ -60,11 +61,11 @@ final class AccountRoutes {
 
     /** {@code POST /api/session {cpf, password}}. */
     CompletionStage<Reply> logIn(Exchange exchange) {
-        Body body = Body.of(exchange, "cpf", "password");
+        JsonBody body = JsonBody.of(exchange, "cpf", "password");
         Cpf cpf = Cpf.parse(body.text("cpf"));
         String password = body.text("password");
         Optional<User> known = services.database().read(view -> view.user(cpf));
-        // this node's data may be too old to have the account: read again once the data is up to date
+        // This node's data may be too old to have the account, so read again once it is up to date.
         CompletionStage<Optional<User>> account = known.isPresent()
                 ? CompletableFuture.completedFuture(known)
                 : api.readConfirmed(view -> view.user(cpf));
@@ -79,7 +80,7 @@ final class AccountRoutes {
                 .read(view -> view.failures(cpf))
                 .map(SalesState.LoginFailures::lockedUntilMillis)
                 .orElse(0L));
-        // a closed account looks like none
+        // A closed account must be indistinguishable from a missing one.
         Optional<User> open = user.filter(found -> !found.isClosed());
         return passwords
                 .matches(password, open.map(User::passwordHash).orElse(null))
@@ -111,7 +112,11 @@ final class AccountRoutes {
         }
     }
 
-    /** @param checkedHash the hash that the password was compared with */
+    /**
+     * Opens a session after a successful password check.
+     *
+     * @param checkedHash the hash that the password was compared with
+     */
     private CompletionStage<Reply> openSession(Cpf cpf, String checkedHash) {
         byte[] bytes = new byte[TOKEN_BYTES];
         random.nextBytes(bytes);
@@ -129,7 +134,7 @@ final class AccountRoutes {
                                 .put("cpf", cpf.digits())
                                 .put("expires", Json.time(expires))));
                     }
-                    // the password was changed in the meantime, which ended all sessions but this one
+                    // The password changed during the login. That ended all existing sessions, so end this one too.
                     return closeSession(session.tokenHash()).thenApply(closed -> {
                         throw wrongLogin();
                     });
@@ -157,10 +162,10 @@ final class AccountRoutes {
 
     /** {@code POST /api/session/password {current, password}}: changes the caller's password, ends other sessions. */
     CompletionStage<Reply> changePassword(Exchange exchange) {
-        Body body = Body.of(exchange, "current", "password");
+        JsonBody body = JsonBody.of(exchange, "current", "password");
         String current = body.text("current");
         String next = body.text("password");
-        Passwords.check(next);
+        PasswordHasher.check(next);
         return api.authenticate(exchange).thenCompose(caller -> {
             Cpf cpf = caller.cpf();
             return checkPassword(cpf, Optional.of(caller.user()), current)
@@ -171,8 +176,8 @@ final class AccountRoutes {
     /** {@code POST /api/users/{cpf}/password {password}}: set by a manager; also unlocks or opens the account. */
     CompletionStage<Reply> resetPassword(Exchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
-        String next = Body.of(exchange, "password").text("password");
-        Passwords.check(next);
+        String next = JsonBody.of(exchange, "password").text("password");
+        PasswordHasher.check(next);
         return api.authenticateManager(exchange, "sets the password of another").thenCompose(caller -> {
             checkExists(cpf);
             return setPassword(cpf, next, caller.cpf(), Optional.empty());
@@ -197,16 +202,16 @@ final class AccountRoutes {
 
     /** {@code POST /api/users {cpf, name, birthYear, password, role}}. */
     CompletionStage<Reply> register(Exchange exchange) {
-        Body body = Body.of(exchange, "cpf", "name", "birthYear", "password", "role");
+        JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
         Cpf cpf = Cpf.parse(body.text("cpf"));
         if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
             throw Problem.of(400, "bad-cpf", "the check digits of this CPF do not fit; is it typed correctly?");
         }
-        String name = Texts.name("name", body.text("name"));
-        int birthYear = Texts.birthYear(body.number("birthYear"), services.today());
+        String name = InputValidation.name("name", body.text("name"));
+        int birthYear = InputValidation.birthYear(body.number("birthYear"), services.today());
         Role role = Role.parse(body.text("role"));
         String password = body.text("password");
-        Passwords.check(password);
+        PasswordHasher.check(password);
         return creator(exchange, role)
                 .thenCompose(by -> passwords
                         .hash(password)
@@ -216,7 +221,10 @@ final class AccountRoutes {
                 .thenApply(registered -> new Reply(201, Json.user(registered.user())));
     }
 
-    /** The user who creates the account; empty for sellers who sign up themselves. Only managers create managers. */
+    /**
+     * Returns the user who creates the account; empty for sellers who sign up themselves. Only managers create
+     * managers.
+     */
     private CompletionStage<Optional<Cpf>> creator(Exchange exchange, Role role) {
         boolean open = services.accounts().openRegistration();
         if (role == Role.SELLER && exchange.header("Authorization") == null) {
@@ -232,7 +240,10 @@ final class AccountRoutes {
                 .thenApply(caller -> Optional.of(caller.cpf()));
     }
 
-    /** {@code POST /api/users/{cpf}/close}: ends all logins of this user for good; a new password allows them again. */
+    /**
+     * {@code POST /api/users/{cpf}/close}: ends the user's sessions and refuses logins until a manager sets a new
+     * password.
+     */
     CompletionStage<Reply> close(Exchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         return api.authenticateManager(exchange, "closes an account")
@@ -247,7 +258,10 @@ final class AccountRoutes {
 
     /** {@code GET /api/users?role=}: lists accounts, for managers. */
     CompletionStage<Reply> list(Exchange exchange) {
-        Role role = Query.of(exchange, "role").optional("role").map(Role::parse).orElse(Role.SELLER);
+        Role role = QueryParameters.of(exchange, "role")
+                .optional("role")
+                .map(Role::parse)
+                .orElse(Role.SELLER);
         return api.readAsManager(
                 exchange, "lists the accounts", view -> Reply.ok(Json.list("users", view.users(role), Json::user)));
     }

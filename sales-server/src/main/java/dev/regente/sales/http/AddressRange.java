@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The addresses that begin with the same bits.
+ * A range of IP addresses in CIDR notation, such as {@code 10.0.0.0/8}.
  *
- * @param length of an address, in bytes
- * @param start the first bits
- * @param rest how many bits follow them
+ * @param addressBytes the length of an address: 4 for IPv4, 16 for IPv6
+ * @param prefix the leading bits that all addresses in the range share
+ * @param hostBits the number of bits after the prefix
  */
-public record AddressRange(int length, BigInteger start, int rest) {
+public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
     private static final String BYTE = "(25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})";
     private static final Pattern LITERAL =
             Pattern.compile(BYTE + "(\\." + BYTE + "){3}|[0-9a-fA-F:][0-9a-fA-F:.]*:[0-9a-fA-F:.]*");
@@ -26,17 +26,17 @@ public record AddressRange(int length, BigInteger start, int rest) {
      */
     public static AddressRange parse(String text) {
         Matcher form = FORM.matcher(text.strip());
-        InetAddress address = form.matches() ? literal(form.group(1)) : null;
+        InetAddress address = form.matches() ? parseLiteral(form.group(1)) : null;
         int bits = address == null ? 0 : address.getAddress().length * 8;
         int given = address == null || form.group(2) == null ? bits : Integer.parseInt(form.group(2));
         if (address == null || given > bits) {
             throw new IllegalArgumentException("'" + text + "' is not an address such as 10.0.0.7 or 10.0.0.0/8");
         }
-        return new AddressRange(bits / 8, start(address, bits - given), bits - given);
+        return new AddressRange(bits / 8, prefix(address, bits - given), bits - given);
     }
 
-    /** The address; null if the text is none. Never asks a name server. */
-    static InetAddress literal(String text) {
+    /** Parses a literal IP address without a DNS lookup. Returns null if the text is not one. */
+    static InetAddress parseLiteral(String text) {
         try {
             return LITERAL.matcher(text).matches() ? InetAddress.getByName(text) : null;
         } catch (UnknownHostException e) {
@@ -44,11 +44,12 @@ public record AddressRange(int length, BigInteger start, int rest) {
         }
     }
 
-    private static BigInteger start(InetAddress address, int rest) {
-        return new BigInteger(1, address.getAddress()).shiftRight(rest);
+    private static BigInteger prefix(InetAddress address, int hostBits) {
+        return new BigInteger(1, address.getAddress()).shiftRight(hostBits);
     }
 
     boolean contains(InetAddress address) {
-        return address.getAddress().length == length && start(address, rest).equals(start);
+        return address.getAddress().length == addressBytes
+                && prefix(address, hostBits).equals(prefix);
     }
 }

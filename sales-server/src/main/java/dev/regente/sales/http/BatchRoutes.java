@@ -9,11 +9,11 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
+import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesState;
-import dev.regente.sales.domain.Texts;
 import dev.regente.sales.log.SalesLog;
 import java.time.LocalDate;
 import java.util.ArrayList;
@@ -22,8 +22,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
-/** Routes for imports, and for batches: all sales or none. Repeating a batch is harmless. */
-record BatchRoutes(Services services, Api api) {
+/**
+ * Routes for batches of sales, and for the imports that group them. A batch is recorded completely or not at all, and
+ * is safe to retry.
+ */
+record BatchRoutes(RouteContext services, SalesGateway api) {
     private static final int MAX_FAULTS = 100;
     private static final int MAX_IMPORTS = 200;
     private static final String[] FIELDS = {
@@ -36,16 +39,17 @@ record BatchRoutes(Services services, Api api) {
      * Batches with the same {@code import} can be voided together.
      */
     CompletionStage<Reply> record(Exchange exchange) {
-        Body body = Body.of(exchange, "id", "sales", "import", "file");
-        String id = Texts.id("id", body.text("id"));
-        List<Body> sales = body.list("sales", Command.RecordBatch.MAX_SALES, FIELDS);
+        JsonBody body = JsonBody.of(exchange, "id", "sales", "import", "file");
+        String id = InputValidation.id("id", body.text("id"));
+        List<JsonBody> sales = body.list("sales", Command.RecordBatch.MAX_SALES, FIELDS);
         Optional<Command.Source> source = body.optionalText("import")
                 .map(importId -> new Command.Source(
-                        Texts.id("import", importId),
-                        Texts.optional("file", body.optionalText("file").orElse(""), Texts.MAX_NAME)));
+                        InputValidation.id("import", importId),
+                        InputValidation.optional(
+                                "file", body.optionalText("file").orElse(""), InputValidation.MAX_NAME)));
         return api.authenticate(exchange).thenCompose(caller -> {
             source.ifPresent(known -> checkMayAddTo(known.id(), caller));
-            // while a node of an older version is running, imports cannot be voided, as in that version
+            // While a node runs release 0.1, batches are recorded without their import, which then cannot be voided.
             boolean canBeVoided = source.isPresent()
                     && api.voterUnableToRead(CommandCodec.RETURNS).isEmpty();
             Command.RecordBatch batch = batch(id, sales, caller, canBeVoided ? source : Optional.empty());
@@ -58,7 +62,7 @@ record BatchRoutes(Services services, Api api) {
         });
     }
 
-    /** Sales are voided and shown with their import: only the one who began it and managers add to it. */
+    /** Allows only an import's owner and managers to add to it, because its sales are listed and voided together. */
     private void checkMayAddTo(String importId, Caller caller) {
         services.database()
                 .read(view -> view.imported(importId))
@@ -81,14 +85,16 @@ record BatchRoutes(Services services, Api api) {
         return Reply.recorded(recorded.repeat(), json(recorded.id(), recorded.recorded(), recorded.repeated()));
     }
 
-    private Command.RecordBatch batch(String id, List<Body> bodies, Caller caller, Optional<Command.Source> source) {
+    private Command.RecordBatch batch(
+            String id, List<JsonBody> bodies, Caller caller, Optional<Command.Source> source) {
         LocalDate today = services.today();
         ArrayNode faults = JsonNodeFactory.instance.arrayNode();
         List<Sale> sales = new ArrayList<>();
         for (int place = 0; place < bodies.size() && faults.size() < MAX_FAULTS; place++) {
-            Body body = bodies.get(place);
+            JsonBody body = bodies.get(place);
             try {
-                sales.add(SaleRoutes.parseSale(body, Texts.id("id", body.text("id")), seller(body, caller), today));
+                sales.add(SaleRoutes.parseSale(
+                        body, InputValidation.id("id", body.text("id")), seller(body, caller), today));
             } catch (InvalidInput | Problem e) {
                 Problem problem = e instanceof InvalidInput refused ? Problem.of(refused) : (Problem) e;
                 faults.add(fault(place, body.idOrEmpty(), problem.reason(), problem.getMessage()));
@@ -100,7 +106,7 @@ record BatchRoutes(Services services, Api api) {
         return new Command.RecordBatch(id, contentHash(sales), sales, today, caller.cpf(), api.now(), source);
     }
 
-    private static Cpf seller(Body body, Caller caller) {
+    private static Cpf seller(JsonBody body, Caller caller) {
         return body.optionalText("seller").map(Cpf::parse).orElseGet(() -> {
             if (caller.user().role() != Role.SELLER) {
                 throw Problem.of(400, "missing-field", "the field seller is missing");
@@ -109,11 +115,14 @@ record BatchRoutes(Services services, Api api) {
         });
     }
 
-    /** The hash of all that a repeat must have in common with the first request: excludes dates that were not sent. */
+    /**
+     * Hashes the content that a retry must share with the original request. Dates that the client did not send are
+     * excluded.
+     */
     private static Value.Bytes contentHash(List<Sale> sales) {
         StringBuilder text = new StringBuilder();
         for (Sale sale : sales) {
-            // fields are bounded and free of control characters, so a line break cannot be part of one
+            // A line break is a safe separator, because fields cannot contain control characters.
             List<Object> fields = new ArrayList<>(List.of(
                     sale.id(),
                     sale.seller().digits(),
@@ -156,7 +165,7 @@ record BatchRoutes(Services services, Api api) {
 
     /** {@code GET /api/imports}: lists imports, the latest first, for managers. */
     CompletionStage<Reply> imports(Exchange exchange) {
-        Query.of(exchange);
+        QueryParameters.of(exchange);
         return api.readAsManager(
                 exchange,
                 "sees the imports",
@@ -180,12 +189,12 @@ record BatchRoutes(Services services, Api api) {
     }
 
     /**
-     * {@code POST /api/imports/{id}/restore {reason, alike}}: undoes a void, some sales at a time. If the same sales were imported again
-     * since the void, only with {@code alike}.
+     * {@code POST /api/imports/{id}/restore {reason, alike}}: restores the next sales of a voided import. If the same
+     * sales were imported again in the meantime, the request must set {@code alike}.
      */
     CompletionStage<Reply> restoreImport(Exchange exchange) {
         String id = exchange.pathParam("id");
-        boolean alike = Body.of(exchange, "reason", "alike").flag("alike");
+        boolean alike = JsonBody.of(exchange, "reason", "alike").flag("alike");
         return api.readAsManager(
                         exchange,
                         "changes a whole import",
@@ -206,8 +215,9 @@ record BatchRoutes(Services services, Api api) {
     }
 
     private CompletionStage<Reply> changeImport(Exchange exchange, BiFunction<String, Sale.Voiding, Command> command) {
-        String id = Texts.id("id", exchange.pathParam("id"));
-        String reason = Texts.reason(Body.of(exchange, "reason", "alike").text("reason"));
+        String id = InputValidation.id("id", exchange.pathParam("id"));
+        String reason =
+                InputValidation.reason(JsonBody.of(exchange, "reason", "alike").text("reason"));
         return api.authenticateManager(exchange, "changes a whole import")
                 .thenCompose(caller -> api.submit(
                         command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.now())),

@@ -15,7 +15,7 @@ import java.security.NoSuchAlgorithmException;
  */
 record Caller(User user, Value.Bytes session) {
 
-    /** The SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
+    /** Returns the SHA-256 hash of a token. Tokens are 256 random bits, so a slow hash is not needed. */
     static Value.Bytes hash(String token) {
         return Value.of(sha256(token.getBytes(StandardCharsets.UTF_8)));
     }

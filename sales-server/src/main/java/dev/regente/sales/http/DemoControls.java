@@ -17,9 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that sends and receives,
- * which looks like a frozen process and works on every operating system. A node cannot restart itself: it writes the
- * line {@code demo restart N} to standard output, for the program that started the nodes.
+ * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that talks to its peers. To
+ * them that looks like a frozen process, and it works on every operating system. A killed node cannot restart itself,
+ * so a running node prints {@code demo restart N} to standard output for the program that started the nodes.
  */
 public final class DemoControls {
     private static final String NAME = "demo";
@@ -39,7 +39,7 @@ public final class DemoControls {
      * Creates the controls of one node.
      *
      * @param supervisor the stream that the program that started the nodes reads
-     * @param address where that program answers requests of the cluster page, if it does
+     * @param address that program's HTTP address for the cluster page, if it has one
      * @param pages the HTTP addresses of all nodes, if they are known before the nodes report them
      */
     public DemoControls(PrintStream supervisor, Optional<URI> address, List<URI> pages) {
@@ -56,7 +56,7 @@ public final class DemoControls {
         return pages;
     }
 
-    /** The kernel that blocks the event loop; to be attached to the election. */
+    /** Returns the kernel that blocks the event loop; to be attached to the election. */
     public Attachment<?> attachment() {
         return attachment;
     }
@@ -90,7 +90,7 @@ public final class DemoControls {
         supervisor.flush();
     }
 
-    /** Blocks its caller, the node's event loop. No kernel of a protocol may do that. */
+    /** A kernel that deliberately blocks the node's event loop, which real kernels must never do. */
     private final class PauseKernel implements Kernel<Value> {
         @Override
         public void on(Event<Value> event, Host<Value> host) {

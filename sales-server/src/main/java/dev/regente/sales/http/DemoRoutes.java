@@ -9,29 +9,32 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-/** {@code POST /api/demo/...}, only with {@code --demo-controls}. A node forwards a request to its target, once. */
-record DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
+/**
+ * The routes {@code POST /api/demo/...}, which pause, kill and restart nodes. They exist only with {@code
+ * --demo-controls}. A request for another node is forwarded to that node.
+ */
+record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwarding) {
     private static final int MAX_PAUSE_SECONDS = 60;
 
     /** The delay before the process ends, so that the response is sent first. */
     private static final long RESPONSE_MILLIS = 100;
 
-    void addTo(Routes routes) {
+    void addTo(RouteTable routes) {
         routes.post("/api/demo/pause", this::pause)
                 .post("/api/demo/kill", exchange -> runOnTarget(exchange, demo::kill))
                 .post("/api/demo/restart", this::restart);
     }
 
-    /** {@code pause?node= {seconds}}. */
+    /** {@code POST /api/demo/pause?node= {seconds}}. */
     private CompletionStage<?> pause(Exchange exchange) {
-        long seconds = Body.of(exchange, "seconds").number("seconds");
+        long seconds = JsonBody.of(exchange, "seconds").number("seconds");
         if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
             throw Problem.of(400, "bad-seconds", "a pause is 1 to " + MAX_PAUSE_SECONDS + " seconds");
         }
         return runOnTarget(exchange, () -> demo.pause(Duration.ofSeconds(seconds)));
     }
 
-    /** {@code restart?node=}: restarts a killed node; any running node accepts it. */
+    /** {@code POST /api/demo/restart?node=}: restarts a killed node. Any running node accepts the request. */
     private CompletionStage<?> restart(Exchange exchange) {
         demo.restart(targetNode(exchange, log.status()).id().number());
         return accept(exchange);
@@ -53,7 +56,7 @@ record DemoRoutes(SalesLog log, DemoControls demo, Forwarding forwarding) {
         }
         URI address = target.http()
                 .orElseThrow(() -> Problem.of(404, "unknown-node", "the address of " + target.id() + " is not known"));
-        if (exchange.header(Forwarding.HOPS_HEADER) != null) {
+        if (exchange.header(RequestForwarder.HOPS_HEADER) != null) {
             throw Problem.of(404, "unknown-node", "the request was forwarded to the wrong node; check --advertise");
         }
         return forwarding.forward(exchange, address, () -> false);

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 /**
  * A client's position in the event stream: the last sale and the last void that it received. Both numbers are the same
- * on every node. A sale after {@code sale} can only be voided after {@code entry}.
+ * on every node. A sale that the client has not received yet cannot have been voided at or before {@code entry}.
  *
  * @param sale the number of the last sale sent
  * @param entry the log entry up to which voids were sent; {@link #UNKNOWN} if the id does not contain it

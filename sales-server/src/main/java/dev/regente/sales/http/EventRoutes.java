@@ -23,8 +23,8 @@ import java.util.concurrent.TimeUnit;
  * session also receives sales when they are recorded or voided. The id of an event is an {@link EventId}, which is the
  * same on every node: a client that reconnects to any node with {@code Last-Event-ID} receives what it missed.
  *
- * <p>One thread polls for news every 100 ms while there are clients, and never blocks on one. A client that reads too
- * slowly is disconnected and may reconnect.
+ * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that
+ * reads too slowly is disconnected and may reconnect.
  */
 final class EventRoutes implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(EventRoutes.class);
@@ -33,7 +33,7 @@ final class EventRoutes implements AutoCloseable {
     /** How long to wait for a new session to reach this follower: several times the usual replication delay. */
     private static final long SESSION_WAIT_NANOS = 500_000_000;
 
-    /** Ticks between two heartbeat comments, by which both ends notice a dead connection. */
+    /** The ticks between two heartbeat comments, which let both ends detect a dead connection. */
     private static final long HEARTBEAT_TICKS = 50;
 
     /** Ticks between two cluster events if only the replication lag has changed. */
@@ -41,23 +41,23 @@ final class EventRoutes implements AutoCloseable {
 
     private static final int SALES_PER_TICK = 200;
 
-    /** A client that missed more sales only receives their number. */
+    /** The maximum number of missed sales to replay. A client that missed more receives only their count. */
     private static final long MAX_REPLAYED = 5_000;
 
-    private final Services services;
-    private final Api api;
-    private final List<EventListener> listeners = new CopyOnWriteArrayList<>();
+    private final RouteContext services;
+    private final SalesGateway api;
+    private final List<EventSubscriber> listeners = new CopyOnWriteArrayList<>();
     private final Semaphore slots = new Semaphore(MAX_LISTENERS);
     private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Threads.daemons("events"));
+            Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("events"));
     private long ticks;
     private String lastLeadership = "";
 
     @SuppressWarnings("FutureReturnValueIgnored") // a daemon thread, and tick logs its errors
-    EventRoutes(Services services, Api api) {
+    EventRoutes(RouteContext services, SalesGateway api) {
         this.services = services;
         this.api = api;
-        thread.scheduleWithFixedDelay(Threads.repeatable(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+        thread.scheduleWithFixedDelay(Threads.guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     CompletionStage<?> listen(Exchange exchange) {
@@ -78,8 +78,8 @@ final class EventRoutes implements AutoCloseable {
     }
 
     /**
-     * The session, if it is a manager's; empty for a request without a session. A follower may not have received a new
-     * session yet, so this retries until {@code endNanos}.
+     * Returns the session, if it is a manager's; empty for a request without a session. A follower may not have
+     * received a new session yet, so this retries until {@code endNanos}.
      */
     private CompletableFuture<Optional<Value.Bytes>> managerSession(Exchange exchange, long endNanos) {
         if (exchange.header("Authorization") == null) {
@@ -100,16 +100,15 @@ final class EventRoutes implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored") // removing a listener cannot fail
     private CompletionStage<Void> openStream(Exchange exchange, Optional<Value.Bytes> manager, EventId from) {
-        // disables buffering in proxies
+        // This header disables buffering in proxies.
         exchange.header("X-Accel-Buffering", "no").begin(200, "text/event-stream; charset=utf-8");
         if (exchange.isHead()) {
             return exchange.write(true, new byte[0]);
         }
-        EventListener listener = new EventListener(exchange, manager, from);
+        EventSubscriber listener = new EventSubscriber(exchange, manager, from);
         listener.done().thenRun(() -> listeners.remove(listener));
         listener.send("retry: 1000\n\n");
-        // sends an id at once: a client that loses the connection before the first sale must not miss it after
-        // reconnecting
+        // Send an id at once, so that a client that reconnects before the first sale does not miss that sale.
         listener.send("id: " + from + "\n"
                 + event("cluster", NodeRoutes.describe(services.log().status())));
         sendElectionEvents(listener, 20);
@@ -120,7 +119,7 @@ final class EventRoutes implements AutoCloseable {
         return listener.done();
     }
 
-    /** The position from which the client continues; by default the end of the log. */
+    /** Returns the position from which the client continues; by default the end of the log. */
     private EventId lastEventId(Exchange exchange) {
         String id = exchange.header("Last-Event-ID");
         String given = id != null ? id : exchange.queryParam("after");
@@ -137,23 +136,23 @@ final class EventRoutes implements AutoCloseable {
     private void tick() {
         try {
             if (!listeners.isEmpty()) {
-                // a paused node sends nothing
+                // A paused node sends nothing.
                 services.demo().ifPresent(DemoControls::awaitResume);
-                sendNews();
+                sendUpdates();
             }
         } catch (RuntimeException e) {
             LOG.warn("cannot tell the listeners what happens: {}", e.getMessage());
         }
     }
 
-    private void sendNews() {
+    private void sendUpdates() {
         ticks++;
         ClusterStatus status = services.log().status();
         String leadership = status.leader() + " " + status.term() + " " + status.serving();
         boolean changed = !leadership.equals(lastLeadership);
         lastLeadership = leadership;
         String cluster = changed || ticks % LAG_TICKS == 0 ? event("cluster", NodeRoutes.describe(status)) : "";
-        for (EventListener listener : listeners) {
+        for (EventSubscriber listener : listeners) {
             if (ticks % HEARTBEAT_TICKS == 0) {
                 listener.send(": heartbeat\n\n");
             }
@@ -162,7 +161,7 @@ final class EventRoutes implements AutoCloseable {
             }
             sendElectionEvents(listener, 50);
             if (listener.managerSession.isPresent() && !isValid(listener.managerSession.get())) {
-                // when it reconnects, the response says why it receives no more sales
+                // When the client reconnects, it gets an error that explains that its session has ended.
                 listener.close();
             } else if (listener.managerSession.isPresent() && listener.hasRoom()) {
                 sendSales(listener);
@@ -170,55 +169,56 @@ final class EventRoutes implements AutoCloseable {
         }
     }
 
-    private void sendElectionEvents(EventListener listener, int limit) {
+    private void sendElectionEvents(EventSubscriber listener, int limit) {
         for (RecentEvents.Line line : services.recentEvents().after(listener.lastElectionEvent, limit)) {
             listener.send(event("election", NodeRoutes.eventJson(line)));
             listener.lastElectionEvent = line.number();
         }
     }
 
-    /** Whether the session is still valid: a stream may outlive the request, but not the session. */
+    /** Returns whether the session is still valid. A stream must end when its session does. */
     private boolean isValid(Value.Bytes session) {
-        return services.loggedIn(session).isPresent();
+        return services.sessionUser(session).isPresent();
     }
 
     /** The sales and voids that a client has not received, read from one snapshot. */
-    private record News(long missed, List<SalesView.Listed> sales, List<SalesView.Voided> voids, EventId end) {}
+    private record SalesUpdate(
+            long missed, List<SalesView.ListedSale> sales, List<SalesView.Voided> voids, EventId end) {}
 
-    private void sendSales(EventListener listener) {
+    private void sendSales(EventSubscriber listener) {
         EventId position = listener.position;
-        News news = services.database().read(view -> readNews(view, position));
-        if (news.missed() > 0) {
-            listener.send(
-                    "id: " + news.end() + "\n" + event("skipped", Json.object().put("sales", news.missed())));
+        SalesUpdate update = services.database().read(view -> readUpdate(view, position));
+        if (update.missed() > 0) {
+            listener.send("id: " + update.end() + "\n"
+                    + event("skipped", Json.object().put("sales", update.missed())));
         }
-        for (SalesView.Listed listed : news.sales()) {
-            // sends the sale as it was recorded, if its void follows as an event of its own
+        for (SalesView.ListedSale listed : update.sales()) {
+            // If the void follows as a separate event, send the sale as it was first recorded.
             Sale sale = position.entry() == EventId.UNKNOWN
                     ? listed.sale()
                     : listed.sale().notVoided();
             sendSale(listener, new EventId(listed.seq(), position.entry()), sale);
         }
-        for (SalesView.Voided voided : news.voids()) {
-            sendSale(listener, new EventId(news.end().sale(), voided.entry()), voided.sale());
+        for (SalesView.Voided voided : update.voids()) {
+            sendSale(listener, new EventId(update.end().sale(), voided.entry()), voided.sale());
         }
-        listener.position = news.end();
+        listener.position = update.end();
     }
 
-    private static void sendSale(EventListener listener, EventId position, Sale sale) {
+    private static void sendSale(EventSubscriber listener, EventId position, Sale sale) {
         listener.send("id: " + position + "\n" + event("sale", Json.sale(sale)));
     }
 
-    private static News readNews(SalesView view, EventId position) {
+    private static SalesUpdate readUpdate(SalesView view, EventId position) {
         long last = view.lastSeq();
         long missed = last - position.sale();
         if (missed > MAX_REPLAYED) {
-            return new News(missed, List.of(), List.of(), new EventId(last, position.entry()));
+            return new SalesUpdate(missed, List.of(), List.of(), new EventId(last, position.entry()));
         }
-        List<SalesView.Listed> sales = missed > 0 ? view.recordedAfter(position.sale(), SALES_PER_TICK) : List.of();
+        List<SalesView.ListedSale> sales = missed > 0 ? view.recordedAfter(position.sale(), SALES_PER_TICK) : List.of();
         if (sales.size() == SALES_PER_TICK) {
-            // sends voids only after all earlier sales
-            return new News(
+            // Hold back the voids until all earlier sales have been sent.
+            return new SalesUpdate(
                     0,
                     sales,
                     List.of(),
@@ -228,7 +228,7 @@ final class EventRoutes implements AutoCloseable {
         List<SalesView.Voided> voids = position.entry() == EventId.UNKNOWN || position.entry() >= applied
                 ? List.of()
                 : view.voidedAfter(position.entry(), SALES_PER_TICK);
-        return new News(
+        return new SalesUpdate(
                 0,
                 sales,
                 voids,
@@ -247,6 +247,6 @@ final class EventRoutes implements AutoCloseable {
     @Override
     public void close() {
         thread.shutdownNow();
-        listeners.forEach(EventListener::close);
+        listeners.forEach(EventSubscriber::close);
     }
 }

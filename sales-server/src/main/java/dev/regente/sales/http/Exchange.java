@@ -28,15 +28,15 @@ final class Exchange {
 
     private final Request request;
     private final Response response;
-    private final SlowClients slowClients;
-    private final Routes.Match match;
+    private final SlowClientGuard slowClients;
+    private final RouteTable.Match match;
     private final CompletableFuture<Void> answered = new CompletableFuture<>();
     private byte[] body;
     private Fields query;
     private Optional<Value.Bytes> session;
     private Optional<Long> staleMillis = Optional.empty();
 
-    Exchange(Request request, Response response, SlowClients slowClients, Routes.Match match) {
+    Exchange(Request request, Response response, SlowClientGuard slowClients, RouteTable.Match match) {
         this.request = request;
         this.response = response;
         this.slowClients = slowClients;
@@ -45,7 +45,7 @@ final class Exchange {
 
     // ---- the request
 
-    /** The method; {@code GET} for {@code HEAD}, whose response differs only in having no body. */
+    /** Returns the method; {@code GET} for {@code HEAD}, whose response differs only in having no body. */
     String method() {
         return isHead() ? "GET" : request.getMethod();
     }
@@ -54,27 +54,27 @@ final class Exchange {
         return "HEAD".equals(request.getMethod());
     }
 
-    /** The path, still percent-encoded. */
+    /** Returns the path, still percent-encoded. */
     String path() {
         return request.getHttpURI().getPath();
     }
 
-    /** The path pattern of the route. There are finitely many, so it can label metrics. */
+    /** Returns the path pattern of the route. There are finitely many, so it can label metrics. */
     String pattern() {
         return match.pattern();
     }
 
-    /** The value of a path parameter. */
+    /** Returns the value of a path parameter. */
     String pathParam(String name) {
         return match.parameters().get(name);
     }
 
-    /** The query; null if there is none. */
+    /** Returns the query; null if there is none. */
     String queryString() {
         return request.getHttpURI().getQuery();
     }
 
-    /** The value of a query parameter; null if it is missing. */
+    /** Returns the value of a query parameter; null if it is missing. */
     String queryParam(String name) {
         return query().getValue(name);
     }
@@ -90,12 +90,12 @@ final class Exchange {
         return query;
     }
 
-    /** The value of a request header; null if it is missing. */
+    /** Returns the value of a request header; null if it is missing. */
     String header(String name) {
         return request.getHeaders().get(name);
     }
 
-    /** All values of a request header, also those in one line. */
+    /** Returns all values of a request header, splitting comma-separated lists. */
     List<String> headers(String name) {
         return request.getHeaders().getCSV(name, false);
     }
@@ -108,7 +108,7 @@ final class Exchange {
         return request.isSecure();
     }
 
-    /** The whole body. */
+    /** Returns the whole body. */
     byte[] body() {
         return body;
     }
@@ -121,7 +121,7 @@ final class Exchange {
         return body != null;
     }
 
-    /** The hash of the session token in the request, if it has one. */
+    /** Returns the hash of the session token in the request, if it has one. */
     Optional<Value.Bytes> optionalSession() {
         if (session == null) {
             String header = header("Authorization");
@@ -132,7 +132,7 @@ final class Exchange {
         return session;
     }
 
-    /** The hash of the session token; throws 401 if the request has none. */
+    /** Returns the hash of the session token; throws 401 if the request has none. */
     Value.Bytes session() {
         return optionalSession()
                 .orElseThrow(() -> Problem.of(
@@ -141,7 +141,7 @@ final class Exchange {
                         "log in with POST /api/session and send the header Authorization: Bearer TOKEN"));
     }
 
-    /** The age of this node's data, if the caller accepts stale data. */
+    /** Returns the age of this node's data, if the caller accepts stale data. */
     Optional<Long> staleMillis() {
         return staleMillis;
     }
@@ -150,7 +150,7 @@ final class Exchange {
         staleMillis = Optional.of(age);
     }
 
-    /** The connection of a request. */
+    /** Returns the connection of a request. */
     static EndPoint endPoint(Request request) {
         return request.getConnectionMetaData().getConnection().getEndPoint();
     }
@@ -171,7 +171,7 @@ final class Exchange {
         byte[] sent = content;
         boolean compressible = type.equals(Json.TYPE) || type.equals(Problem.TYPE) || type.startsWith("text/");
         if (content.length >= MIN_GZIP_BYTES && compressible && acceptsGzip()) {
-            sent = compressed(content);
+            sent = gzip(content);
             header("Content-Encoding", "gzip");
             response.getHeaders().add("Vary", "Accept-Encoding");
         }
@@ -190,7 +190,7 @@ final class Exchange {
         return accepted != null && accepted.contains("gzip");
     }
 
-    private static byte[] compressed(byte[] content) {
+    private static byte[] gzip(byte[] content) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(content.length / 4);
         try (GZIPOutputStream out = new GZIPOutputStream(bytes)) {
             out.write(content);
@@ -218,14 +218,14 @@ final class Exchange {
         try {
             response.write(last, ByteBuffer.wrap(part), Callback.from(written, InvocationType.NON_BLOCKING));
         } catch (RuntimeException e) {
-            // Jetty throws instead of failing the callback if another thread ends this exchange at the same time
+            // Jetty throws instead of failing the callback if another thread ends this exchange at the same time.
             written.completeExceptionally(e);
         }
-        // writes that completed at once need no timeout
-        Optional<SlowClients.Transfer> transfer =
+        // Writes that completed at once need no timeout.
+        Optional<SlowClientGuard.Transfer> transfer =
                 written.isDone() ? Optional.empty() : Optional.of(slowClients.begin(endPoint(request), part.length));
         return written.whenComplete((any, failure) -> {
-            transfer.ifPresent(SlowClients.Transfer::end);
+            transfer.ifPresent(SlowClientGuard.Transfer::end);
             if (failure != null) {
                 answered.completeExceptionally(failure);
             } else if (last) {
@@ -234,12 +234,12 @@ final class Exchange {
         });
     }
 
-    /** Aborts the connection, so that the client does not take a partial response for a complete one. */
+    /** Aborts the connection, so that the client does not mistake a partial response for a complete one. */
     void abort(Throwable cause) {
         answered.completeExceptionally(cause);
     }
 
-    /** The status of the response. */
+    /** Returns the status of the response. */
     int status() {
         return response.getStatus();
     }
@@ -249,7 +249,7 @@ final class Exchange {
         return answered;
     }
 
-    /** Whether a response has been started, so that no other can be sent. */
+    /** Returns whether a response has been started, so that no other can be sent. */
     boolean isResponseStarted() {
         return response.isCommitted() || answered.isDone();
     }

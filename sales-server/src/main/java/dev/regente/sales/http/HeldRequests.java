@@ -17,7 +17,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class HeldRequests {
     private static final int MAX_HELD = 1_000;
     private static final long POLL_MILLIS = 1;
-    /** After a rejection because of a hand-off, the same node is tried again after this time: the hand-off may fail. */
+    /**
+     * How long to wait before retrying on the same coordinator after it refused a request during a leadership transfer,
+     * which may fail.
+     */
     private static final long RETRY_HERE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final SalesLog log;
@@ -26,7 +29,7 @@ final class HeldRequests {
     private final AtomicInteger count = new AtomicInteger();
     private final AtomicBoolean pollScheduled = new AtomicBoolean();
 
-    /** @param refused whether this node, as the coordinator, has just rejected the request */
+    /** A held request. {@code refused} is true if this node, as the coordinator, has just refused it. */
     private record Waiting(CompletableFuture<Void> known, boolean refused, long sinceNanos, long endNanos) {
         boolean isDone(boolean serving, boolean coordinatorKnown, long now) {
             return now - endNanos > 0
@@ -34,13 +37,13 @@ final class HeldRequests {
         }
     }
 
-    /** @param threads runs the requests that continue */
+    /** Creates an empty set of requests, which will resume on {@code threads}. */
     HeldRequests(SalesLog log, Executor threads) {
         this.log = log;
         this.threads = threads;
     }
 
-    /** Whether there is room for one more request. */
+    /** Returns whether there is room for one more request. */
     boolean hasRoom() {
         return count.get() < MAX_HELD;
     }
@@ -48,7 +51,8 @@ final class HeldRequests {
     /**
      * Completes when this node serves or knows which node does, at the latest at {@code endNanos}.
      *
-     * @param refused whether this node, as the coordinator, has just rejected the request because of a hand-off
+     * @param refused whether this node, as the coordinator, has just rejected the request because of a leadership
+     *     transfer
      */
     CompletableFuture<Void> awaitCoordinator(boolean refused, long endNanos) {
         Waiting request = new Waiting(new CompletableFuture<>(), refused, System.nanoTime(), endNanos);

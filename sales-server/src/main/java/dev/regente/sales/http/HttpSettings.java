@@ -9,17 +9,16 @@ import javax.net.ssl.SSLContext;
  * The settings of a node's HTTP server.
  *
  * @param port 0 lets the system choose
- * @param calledAs the host by which clients and other nodes reach this node; the certificate must name it
- * @param tls the files of the certificate; empty for HTTP without TLS
- * @param proxyTrust trusts the certificates of the proxies through which nodes without a certificate reach each other; empty for
- *     the authorities that Java trusts
+ * @param publicHost the host by which clients and other nodes reach this node; the certificate must name it
+ * @param tls the certificate files; empty for plain HTTP
+ * @param proxyTrust the trusted authorities for TLS proxies in front of other nodes; empty to use the JVM's defaults
  * @param proxies the addresses of proxies whose {@code X-Forwarded-For} names the client
  * @param plainAllowed whether requests may be forwarded to another machine unencrypted
  */
 public record HttpSettings(
         String host,
         int port,
-        String calledAs,
+        String publicHost,
         Optional<ServerTls.Source> tls,
         Optional<SSLContext> proxyTrust,
         RequestLimits limits,

@@ -6,8 +6,8 @@ import dev.regente.sales.file.DuplicateFinder;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.SaleBatch;
 import dev.regente.sales.file.SalesFile;
-import dev.regente.sales.http.ImportRoutes.Found;
-import dev.regente.sales.http.ImportRoutes.Question;
+import dev.regente.sales.http.ImportRoutes.ImportOptions;
+import dev.regente.sales.http.ImportRoutes.ParsedFile;
 import dev.regente.sales.table.Columns;
 import dev.regente.sales.table.Doubt;
 import dev.regente.sales.table.Field;
@@ -21,7 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-/** Writes the answer of {@link ImportRoutes}. */
+/** Builds the JSON response of {@link ImportRoutes}: what an uploaded file contains, or why it cannot be imported. */
 final class ImportPreview {
     private static final int MAX_BAD_LINES = 100;
 
@@ -59,7 +59,7 @@ final class ImportPreview {
         }
     }
 
-    static ObjectNode describe(Found found, Question question) throws IOException {
+    static ObjectNode describe(ParsedFile found, ImportOptions options) throws IOException {
         FileSummary summary = found.summary();
         ObjectNode answer = sum(Json.object(), summary.all());
         answer.set("returns", sum(Json.object(), summary.returns()));
@@ -105,7 +105,7 @@ final class ImportPreview {
                 .put("same", summary.duplicates().sameCount())
                 .put("alike", summary.duplicates().similarCount())
                 .put("takenBack", summary.duplicates().voidedCount());
-        addBatches(answer, found, question);
+        addBatches(answer, found, options);
         return answer;
     }
 
@@ -117,12 +117,13 @@ final class ImportPreview {
     }
 
     /** Adds the sales that are not recorded yet, as {@code POST /api/batches} accepts them. */
-    private static void addBatches(ObjectNode answer, Found found, Question question) throws IOException {
+    private static void addBatches(ObjectNode answer, ParsedFile found, ImportOptions options) throws IOException {
         DuplicateFinder duplicates = found.summary().duplicates();
         List<SalesFile.Row> rows = new ArrayList<>();
         long[] characters = {0};
         found.file().<UnusableFile>read(row -> {
-            // in a workbook, one text can stand in every row; the answer stays as small as that for a text file
+            // A small workbook can repeat one long text in every row. Limit the response to the size that a text file
+            // could cause.
             characters[0] += Stream.of(
                             row.product(),
                             row.note(),
@@ -135,7 +136,7 @@ final class ImportPreview {
             if (characters[0] > ImportRoutes.MAX_FILE_BYTES) {
                 throw new UnusableFile("file-too-large", "unpacked", String.valueOf(ImportRoutes.MAX_FILE_BYTES));
             }
-            duplicates.toRecord(row.withoutText(), question.alsoAlike()).ifPresent(rows::add);
+            duplicates.toRecord(row.withoutText(), options.alsoAlike()).ifPresent(rows::add);
         });
         long left = rows.stream().filter(row -> !duplicates.isRecorded(row)).count();
         UUID id = duplicates.importId(found.file());
@@ -146,8 +147,8 @@ final class ImportPreview {
             batches.addObject()
                     .put("id", batch.id().toString())
                     .put("import", id.toString())
-                    .put("file", question.file())
-                    .set("sales", Body.JSON.valueToTree(batch.fields()));
+                    .put("file", options.file())
+                    .set("sales", JsonBody.JSON.valueToTree(batch.fields()));
         }
     }
 }

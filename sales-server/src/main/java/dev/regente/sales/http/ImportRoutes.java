@@ -3,8 +3,8 @@ package dev.regente.sales.http;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.domain.Texts;
 import dev.regente.sales.file.Catalog;
 import dev.regente.sales.file.FileSummary;
 import dev.regente.sales.file.Place;
@@ -33,48 +33,48 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 
 /**
- * Reads an uploaded file for the import on the pages, with the rules of the {@code import} command. Records nothing and keeps nothing: the
- * page sends the batches of the answer to {@code POST /api/batches}.
+ * Previews a file uploaded on the import page, using the same rules as the {@code import} command. The route stores
+ * nothing. To record the sales, the page posts the batches in the response to {@code POST /api/batches}.
  */
 final class ImportRoutes {
-    /** The largest file. */
+    /** The maximum size of an uploaded file. */
     static final long MAX_FILE_BYTES = 4L << 20;
 
     static final String PATH = "/api/import-preview";
 
-    /** How long one file may occupy the reader. */
+    /** The time limit for parsing one file. */
     static final Duration DEADLINE = Duration.ofSeconds(10);
 
     private static final int MAX_NEW_NAMES = 50;
 
-    private final Services services;
-    private final Api api;
+    private final RouteContext services;
+    private final SalesGateway api;
     private final Executor workers;
 
-    /** Reading takes up to some seconds of a processor and a part of the memory, so there is one reader. */
-    private final Semaphore readers = new Semaphore(1);
+    /** Allows one upload at a time, because parsing can take seconds of CPU time and much memory. */
+    private final Semaphore parserPermit = new Semaphore(1);
 
-    ImportRoutes(Services services, Api api, Executor workers) {
+    ImportRoutes(RouteContext services, SalesGateway api, Executor workers) {
         this.workers = workers;
         this.services = services;
         this.api = api;
     }
 
-    /** What the user says about a file. */
-    record Question(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
+    /** The import options from the query parameters. */
+    record ImportOptions(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
 
-    /** A file and what was found in it. */
-    record Found(Catalog catalog, SalesFile file, FileSummary summary) {}
+    /** A parsed file with its summary. */
+    record ParsedFile(Catalog catalog, SalesFile file, FileSummary summary) {}
 
     /**
-     * {@code POST /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with the file as body.
-     * {@code columns} is a JSON object with other names for headings, and an empty name for a column to ignore.
-     * {@code answers} is a JSON array of {@link Answers}.
-     * {@code ids=same} says that an id of the file means the same sale as in other files.
-     * {@code total} is the sum that the file must have.
+     * {@code POST
+     * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
+     * the file as body. {@code columns} is a JSON object with other names for headings, and an empty name for a column
+     * to ignore. {@code answers} is a JSON array of {@link Answers}. {@code ids=same} says that an id of the file means
+     * the same sale as in other files. {@code total} is the sum that the file must have.
      */
     CompletionStage<Reply> preview(Exchange exchange) {
-        Question question = question(Query.of(
+        ImportOptions options = parseOptions(QueryParameters.of(
                 exchange,
                 "file",
                 "sheet",
@@ -88,19 +88,19 @@ final class ImportRoutes {
                 "alike",
                 "ids",
                 "total"));
-        CompletionStage<Reader> reader = api.read(exchange, ImportRoutes::reader);
-        // at once, so that no file waits in memory
-        if (!readers.tryAcquire()) {
+        CompletionStage<Uploader> uploader = api.read(exchange, ImportRoutes::uploader);
+        // Refuse at once instead of queueing, so that waiting files do not fill the heap.
+        if (!parserPermit.tryAcquire()) {
             throw Problem.retryLater(429, "busy", 2, "another file is being read; try again in a moment");
         }
-        return reader.thenCompose(known -> preview(exchange, question, known))
-                .whenComplete((any, failure) -> readers.release());
+        return uploader.thenCompose(known -> preview(exchange, options, known))
+                .whenComplete((any, failure) -> parserPermit.release());
     }
 
-    /** The stores and sellers that a user's files may name. */
-    private record Reader(Catalog catalog, boolean isManager) {}
+    /** The stores and sellers that the uploading user may record sales for, and whether that user is a manager. */
+    private record Uploader(Catalog catalog, boolean isManager) {}
 
-    private static Reader reader(SalesView view, Caller caller) {
+    private static Uploader uploader(SalesView view, Caller caller) {
         List<Place> stores = view.stores().stream()
                 .map(store -> new Place(store.id(), store.name()))
                 .toList();
@@ -110,19 +110,20 @@ final class ImportRoutes {
                         .filter(user -> !user.isClosed())
                         .map(user -> new Place(user.cpf().digits(), user.name()))
                         .toList();
-        return new Reader(Catalog.of(stores, sellers), caller.isManager());
+        return new Uploader(Catalog.of(stores, sellers), caller.isManager());
     }
 
-    /** Runs on workers, and holds a connection to the database only while it compares. */
-    private CompletionStage<Reply> preview(Exchange exchange, Question question, Reader reader) {
+    /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
+    private CompletionStage<Reply> preview(Exchange exchange, ImportOptions options, Uploader uploader) {
         Limits limits = Limits.ofUpload(DEADLINE);
         return CompletableFuture.supplyAsync(
-                        () -> unchecked(() -> read(FileContent.of(exchange.body(), limits), question, reader)), workers)
+                        () -> unchecked(() -> read(FileContent.of(exchange.body(), limits), options, uploader)),
+                        workers)
                 .thenCompose(found -> api.read(
                         exchange,
-                        (view, caller) ->
-                                unchecked(() -> compare(found, question, new VisibleSales(view, caller, limits)))))
-                .thenApplyAsync(found -> Reply.ok(unchecked(() -> ImportPreview.describe(found, question))), workers)
+                        (view, caller) -> unchecked(
+                                () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
+                .thenApplyAsync(found -> Reply.ok(unchecked(() -> ImportPreview.describe(found, options))), workers)
                 .exceptionally(failure -> {
                     if (Problem.cause(failure) instanceof UnusableFile unusable) {
                         return Reply.ok(ImportPreview.describe(unusable));
@@ -131,11 +132,11 @@ final class ImportRoutes {
                 });
     }
 
-    private interface Reading<T> {
+    private interface FileStep<T> {
         T run() throws IOException;
     }
 
-    private static <T> T unchecked(Reading<T> step) {
+    private static <T> T unchecked(FileStep<T> step) {
         try {
             return step.run();
         } catch (UnusableFile e) {
@@ -145,10 +146,10 @@ final class ImportRoutes {
         }
     }
 
-    private Question question(Query query) {
+    private ImportOptions parseOptions(QueryParameters query) {
         Map<String, String> newNames = new HashMap<>();
         query.optional("columns").ifPresent(text -> {
-            JsonNode names = Body.parse(text.getBytes(StandardCharsets.UTF_8));
+            JsonNode names = JsonBody.parse(text.getBytes(StandardCharsets.UTF_8));
             names.properties()
                     .forEach(name -> newNames.put(name.getKey(), name.getValue().asText()));
         });
@@ -157,7 +158,7 @@ final class ImportRoutes {
         }
         Answers answers = query.optional("answers").map(ImportRoutes::answers).orElse(Answers.NONE);
         try {
-            return new Question(
+            return new ImportOptions(
                     new SalesFile.Hints(
                             query.optional("sheet").orElse(null),
                             query.optional("encoding").map(Charset::forName).orElse(null),
@@ -171,7 +172,7 @@ final class ImportRoutes {
                             query.optional("zone").map(ZoneId::of).orElse(services.zone()),
                             newNames,
                             answers),
-                    Texts.optional("file", query.optional("file").orElse(""), Texts.MAX_NAME),
+                    InputValidation.optional("file", query.optional("file").orElse(""), InputValidation.MAX_NAME),
                     query.optional("alike").filter("true"::equals).isPresent(),
                     query.optional("ids").filter("same"::equals).isPresent(),
                     query.optional("total").map(ImportRoutes::total).orElse(null));
@@ -188,7 +189,7 @@ final class ImportRoutes {
     private static Answers answers(String text) {
         try {
             List<String> texts = new ArrayList<>();
-            JsonNode list = Body.JSON.readTree(text);
+            JsonNode list = JsonBody.JSON.readTree(text);
             if (!list.isArray()) {
                 throw new IllegalArgumentException("it is no array");
             }
@@ -201,17 +202,18 @@ final class ImportRoutes {
         }
     }
 
-    private Found read(FileContent content, Question question, Reader reader) throws IOException {
-        SalesFile file = SalesFile.open(content, question.hints(), reader.catalog());
-        FileSummary summary = file.check(() -> new FileSummary(services.today(), reader.isManager(), lines -> {}));
+    private ParsedFile read(FileContent content, ImportOptions options, Uploader uploader) throws IOException {
+        SalesFile file = SalesFile.open(content, options.hints(), uploader.catalog());
+        FileSummary summary = file.check(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
         file.requireCertain();
-        file.requireTotal(question.total());
-        return new Found(reader.catalog(), file, summary);
+        file.requireTotal(options.total());
+        return new ParsedFile(uploader.catalog(), file, summary);
     }
 
-    private static Found compare(Found found, Question question, VisibleSales recorded) throws UnusableFile {
+    private static ParsedFile findDuplicates(ParsedFile found, ImportOptions options, VisibleSales recorded)
+            throws UnusableFile {
         FileSummary summary = found.summary();
-        summary.duplicates().compare(recorded, found.file(), question.file(), summary.stores(), question.sameIds());
+        summary.duplicates().compare(recorded, found.file(), options.file(), summary.stores(), options.sameIds());
         return found;
     }
 }

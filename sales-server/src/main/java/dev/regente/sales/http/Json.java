@@ -26,7 +26,7 @@ final class Json {
 
     static byte[] bytes(ObjectNode body) {
         try {
-            return Body.JSON.writeValueAsBytes(body);
+            return JsonBody.JSON.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("cannot write this JSON tree", e);
         }
@@ -112,7 +112,7 @@ final class Json {
         return date.equals(open) ? null : date.toString();
     }
 
-    static ObjectNode ranked(SalesView.Ranked ranked) {
+    static ObjectNode ranked(SalesView.RankingRow ranked) {
         return total(object().put("id", ranked.id()).put("name", ranked.name()), ranked.total());
     }
 

@@ -5,7 +5,7 @@ import dev.regente.sales.database.SaleFilter;
 import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesView;
 import dev.regente.sales.domain.Cpf;
-import dev.regente.sales.domain.Texts;
+import dev.regente.sales.domain.InputValidation;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -19,18 +19,21 @@ final class ListRoutes {
     private static final int DEFAULT_LIMIT = 50;
     private static final int MAX_LIMIT = 500;
 
-    /** The most exports at once: each reads the database repeatedly until its client has received everything. */
+    /**
+     * The maximum number of concurrent exports. Each one keeps querying the database until its client has received
+     * everything.
+     */
     private static final int MAX_EXPORTS = 2;
 
     private static final Pattern CURSOR = Pattern.compile("([0-9-]{10})\\.([0-9]{1,18})");
 
-    private final Api api;
+    private final SalesGateway api;
     private final SalesData database;
     private final Executor threads;
     private final Semaphore exports = new Semaphore(MAX_EXPORTS);
 
-    /** @param threads runs the database reads of exports */
-    ListRoutes(Api api, SalesData database, Executor threads) {
+    /** Creates the routes. Exports query the database on {@code threads}. */
+    ListRoutes(SalesGateway api, SalesData database, Executor threads) {
         this.api = api;
         this.database = database;
         this.threads = threads;
@@ -38,13 +41,14 @@ final class ListRoutes {
 
     /** {@code GET /api/sales?from=&to=&seller=&store=&chain=&voided=&limit=&after=}. */
     CompletionStage<Reply> sales(Exchange exchange) {
-        Query query = Query.of(exchange, "from", "to", "seller", "store", "chain", "voided", "limit", "after");
+        QueryParameters query =
+                QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "limit", "after");
         SaleFilter filter = filter(query);
         int limit = limit(query);
         return api.read(exchange, (view, caller) -> {
-            List<SalesView.Listed> page = view.list(visibleTo(caller, filter), limit + 1);
+            List<SalesView.ListedSale> page = view.list(visibleTo(caller, filter), limit + 1);
             boolean more = page.size() > limit;
-            List<SalesView.Listed> shown = more ? page.subList(0, limit) : page;
+            List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
             ObjectNode answer = Json.list("sales", shown, listed -> Json.sale(listed.sale()));
             return Reply.ok(answer.put("next", more ? cursor(shown.get(limit - 1)) : null));
         });
@@ -52,7 +56,7 @@ final class ListRoutes {
 
     /** {@code GET /api/sales.csv?for=spreadsheet}, with the same filters, without pages. */
     CompletionStage<Reply> csv(Exchange exchange) {
-        Query query = Query.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
+        QueryParameters query = QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
         SaleFilter filter = filter(query);
         SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
         CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
@@ -66,7 +70,7 @@ final class ListRoutes {
 
     /** {@code GET /api/audit?before=&limit=}: the audit trail, the latest entry first, for managers. */
     CompletionStage<Reply> audit(Exchange exchange) {
-        Query query = Query.of(exchange, "before", "limit");
+        QueryParameters query = QueryParameters.of(exchange, "before", "limit");
         long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = limit(query);
         return api.readAsManager(exchange, "reads the audit trail", view -> {
@@ -90,7 +94,7 @@ final class ListRoutes {
                 filter.after());
     }
 
-    private static SaleFilter filter(Query query) {
+    private static SaleFilter filter(QueryParameters query) {
         return new SaleFilter(
                 query.period(),
                 query.optional("seller").map(Cpf::parse),
@@ -100,19 +104,19 @@ final class ListRoutes {
                 query.optional("after").map(ListRoutes::parseCursor));
     }
 
-    private static String cursor(SalesView.Listed listed) {
+    private static String cursor(SalesView.ListedSale listed) {
         return listed.sale().date() + "." + listed.seq();
     }
 
-    private static SaleFilter.Place parseCursor(String cursor) {
+    private static SaleFilter.Cursor parseCursor(String cursor) {
         Matcher form = CURSOR.matcher(cursor);
         if (!form.matches()) {
             throw Problem.of(400, "bad-after", "the parameter after is the value of next in the page before");
         }
-        return new SaleFilter.Place(Texts.date("after", form.group(1)), Long.parseLong(form.group(2)));
+        return new SaleFilter.Cursor(InputValidation.date("after", form.group(1)), Long.parseLong(form.group(2)));
     }
 
-    private static int limit(Query query) {
+    private static int limit(QueryParameters query) {
         return (int) query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
     }
 }

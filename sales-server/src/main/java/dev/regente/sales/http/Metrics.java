@@ -30,7 +30,10 @@ final class Metrics {
     private static final String LIMITED = "regente.http.limited";
     private static final String DROPPED = "regente.http.dropped";
 
-    /** Reasons that alerts may watch: exported from the start, so that the first occurrence shows as an increase. */
+    /**
+     * The refusal reasons that alerts may watch. They are exported from the start, so that the first occurrence shows
+     * as an increase.
+     */
     private static final List<String> EXPORTED_REASONS = List.of(
             "busy",
             "coordinator-moved",
@@ -56,14 +59,14 @@ final class Metrics {
             .register(registry);
     private final Counter acknowledged;
     private final Counter repeats;
-    private final Map<Answer, Timer> requests = new ConcurrentHashMap<>();
+    private final Map<RequestLabels, Timer> requests = new ConcurrentHashMap<>();
 
-    /** What the metrics tell apart: there are finitely many. */
-    private record Answer(String method, String route, int status) {}
+    /** The labels of a request timer. Each has a bounded set of values. */
+    private record RequestLabels(String method, String route, int status) {}
 
     Metrics(SalesLog log, SalesData database, NodeHealth health) {
         this.log = log;
-        // their names break the rules of Prometheus; process_cpu_seconds_total is the usual one
+        // These names violate the Prometheus conventions. The usual process_cpu_seconds_total is registered below.
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
@@ -95,11 +98,11 @@ final class Metrics {
         gauge(
                 "regente.mute",
                 "1 if this node has no vote",
-                () -> health.whyMute().isPresent() ? 1 : 0);
+                () -> health.nonVotingReason().isPresent() ? 1 : 0);
         gauge(
                 "regente.node.certificate.expiry.seconds",
                 "When the certificate for the other nodes ends, in seconds since 1970",
-                () -> health.nodeCertificateEnd()
+                () -> health.nodeCertificateExpiry()
                         .map(end -> (double) end.getEpochSecond())
                         .orElse(Double.NaN));
         new JvmMemoryMetrics().bindTo(registry);
@@ -173,12 +176,15 @@ final class Metrics {
         registry.counter(LIMITED, "limit", limit).increment();
     }
 
-    /** Counts a closed connection: {@code slow}, or {@code memory} if it was the oldest when there was too little. */
+    /**
+     * Counts a dropped connection. The reason is {@code slow} for a timeout, or {@code memory} if it was closed to free
+     * memory.
+     */
     void countDropped(String reason) {
         registry.counter(DROPPED, "why", reason).increment();
     }
 
-    void addExpiryOf(Certificate certificate) {
+    void addExpiryOf(HttpsCertificate certificate) {
         gauge(
                 "regente.https.certificate.expiry.seconds",
                 "When the certificate of HTTPS ends, in seconds since 1970",
@@ -186,7 +192,7 @@ final class Metrics {
     }
 
     void recordRequest(String method, String route, int status, long nanos) {
-        requests.computeIfAbsent(new Answer(method, route, status), any -> Timer.builder("regente.http.requests")
+        requests.computeIfAbsent(new RequestLabels(method, route, status), any -> Timer.builder("regente.http.requests")
                         .description("Answers, from the request's first line to their last byte")
                         .tag("method", method)
                         .tag("route", route)
@@ -196,7 +202,7 @@ final class Metrics {
     }
 
     String scrape() {
-        // the members may have changed
+        // The members may have changed.
         ClusterStatus status = log.status();
         lags.register(rows(status, "node", node -> lag(status, node)), true);
         clocks.register(rows(status, "clock", node -> clockOffset(status, node.id())), true);

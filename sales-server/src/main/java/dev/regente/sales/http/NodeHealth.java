@@ -3,23 +3,26 @@ package dev.regente.sales.http;
 import java.time.Instant;
 import java.util.Optional;
 
-/** What a node knows about itself, beside its log. Thread-safe; answers at once. */
+/** A node's own health, for health checks and metrics. Implementations are thread-safe and never block. */
 public interface NodeHealth {
     /** Returns the reason why this node has failed; empty while it works. */
     Optional<String> failure();
 
-    /** Returns why this node has no vote; empty if it votes. */
-    default Optional<String> whyMute() {
+    /** Returns why this node is non-voting; empty if it votes. */
+    default Optional<String> nonVotingReason() {
         return Optional.empty();
     }
 
-    /** Returns why the log of this node cannot stand in for that of another: it is new, old or far behind. Empty if it can. */
-    default Optional<String> whyLogIsUnfit() {
+    /**
+     * Returns why this node's log keeps it from leading, for example because it is new or far behind; empty if it does
+     * not.
+     */
+    default Optional<String> ineligibleReason() {
         return Optional.empty();
     }
 
-    /** Returns the time at which the certificate expires that this node shows to the other nodes; empty without one. */
-    default Optional<Instant> nodeCertificateEnd() {
+    /** Returns when the certificate for connections between nodes expires; empty if there is none. */
+    default Optional<Instant> nodeCertificateExpiry() {
         return Optional.empty();
     }
 }

@@ -23,10 +23,10 @@ final class NodeRoutes {
     private final RecentEvents recentEvents;
     private final Metrics metrics;
     private final NodeHealth health;
-    private final Optional<Certificate> certificate;
+    private final Optional<HttpsCertificate> certificate;
     private volatile Description description =
-            new Description(List.of(), Pages.resource(NodeRoutes.class, "openapi.json"));
-    private volatile boolean rehearsed;
+            new Description(List.of(), PageRoutes.resource(NodeRoutes.class, "openapi.json"));
+    private volatile boolean started;
 
     /** The OpenAPI document with a list of servers. */
     @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
@@ -43,8 +43,8 @@ final class NodeRoutes {
         }
     }
 
-    /** @param certificate the one of HTTPS */
-    NodeRoutes(Services services, Metrics metrics, NodeHealth health, Optional<Certificate> certificate) {
+    /** Creates the routes. {@code certificate} is the HTTPS certificate, if there is one. */
+    NodeRoutes(RouteContext services, Metrics metrics, NodeHealth health, Optional<HttpsCertificate> certificate) {
         this.log = services.log();
         this.recentEvents = services.recentEvents();
         this.metrics = metrics;
@@ -52,16 +52,18 @@ final class NodeRoutes {
         this.certificate = certificate;
     }
 
-    void markRehearsed() {
-        rehearsed = true;
+    void markStarted() {
+        started = true;
     }
 
     void cluster(Exchange exchange) {
         ObjectNode answer = describe(log.status());
-        answer.put("noVote", health.whyMute().orElse(null));
+        answer.put("noVote", health.nonVotingReason().orElse(null));
         answer.put(
                 "certificateEnd",
-                Stream.concat(health.nodeCertificateEnd().stream(), certificate.map(Certificate::validUntil).stream())
+                Stream.concat(
+                                health.nodeCertificateExpiry().stream(),
+                                certificate.map(HttpsCertificate::validUntil).stream())
                         .min(Comparator.naturalOrder())
                         .map(Instant::toString)
                         .orElse(null));
@@ -86,10 +88,10 @@ final class NodeRoutes {
                     .put("address", node.address())
                     .put("role", node.role());
             node.lastIndex().ifPresentOrElse(index -> one.put("lastIndex", index), () -> one.putNull("lastIndex"));
-            // without a coordinator nobody knows the longest log: a node that is away may have more
+            // Without a coordinator the lag is unknown, because a node that is down may have a longer log.
             boolean known = node.lastIndex().isPresent() && status.leader().isPresent();
             one.put("lag", known ? (Long) Math.max(0, end - node.lastIndex().getAsLong()) : null);
-            one.put("http", node.http().map(Routing::baseUrl).orElse(null));
+            one.put("http", node.http().map(CoordinatorRouter::baseUrl).orElse(null));
             Duration clock = status.clocks().offsets().get(node.id());
             one.put("clockOffsetMillis", clock == null ? null : clock.toMillis());
         }
@@ -116,7 +118,7 @@ final class NodeRoutes {
         List<String> urls = status.nodes().stream()
                 .sorted(Comparator.comparing(node -> !node.id().equals(status.self())))
                 .flatMap(node -> node.http().stream())
-                .map(Routing::baseUrl)
+                .map(CoordinatorRouter::baseUrl)
                 .distinct()
                 .toList();
         Description known = description;
@@ -137,13 +139,13 @@ final class NodeRoutes {
     }
 
     /**
-     * A node is ready if it has started, can answer requests or knows the node that can, and counts towards a majority. A rolling update
-     * stops the next node then.
+     * {@code GET /health/ready}. A node is ready if it has started, serves or knows the coordinator, and counts towards
+     * a majority. A rolling update may then stop the next node.
      */
     void ready(Exchange exchange) {
         ClusterStatus status = log.status();
         String detail = health.failure().orElse("");
-        if (detail.isEmpty() && !rehearsed) {
+        if (detail.isEmpty() && !started) {
             detail = "the node is still starting";
         }
         if (detail.isEmpty()) {
@@ -151,13 +153,13 @@ final class NodeRoutes {
         }
         if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
             detail = "no coordinator is known"
-                    + health.whyMute()
+                    + health.nonVotingReason()
                             .map(why -> ", and this node has no vote: " + why)
                             .orElse("");
         }
         if (detail.isEmpty() && !status.serving() && !isObserver(status)) {
-            detail = health.whyMute()
-                    .or(health::whyLogIsUnfit)
+            detail = health.nonVotingReason()
+                    .or(health::ineligibleReason)
                     .or(() -> status.ageMillis().isEmpty() ? Optional.of("it has not caught up") : Optional.empty())
                     .map(why -> "the node does not count towards a majority yet: " + why)
                     .orElse("");

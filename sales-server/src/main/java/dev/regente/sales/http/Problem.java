@@ -33,29 +33,29 @@ final class Problem extends RuntimeException {
         this.retryAfterSeconds = retryAfterSeconds;
     }
 
-    /** An error: the operation did not happen. */
+    /** Creates an error for an operation that did not happen. */
     static Problem of(int status, String reason, String detail) {
         return new Problem(status, reason, true, 0, null, detail);
     }
 
-    /** A temporary error: the operation did not happen, and a repeat after {@code seconds} may succeed. */
+    /** Creates a temporary error. The operation did not happen, and a retry after {@code seconds} may succeed. */
     static Problem retryLater(int status, String reason, int seconds, String detail) {
         return new Problem(status, reason, true, seconds, null, detail);
     }
 
-    /** A rate limit was exceeded; the detail says how long to wait. */
+    /** Creates the error for an exceeded rate limit, and adds the time to wait to the detail. */
     static Problem rateLimited(String reason, long waitMillis, String detail) {
         int seconds = (int) Math.min(3_600, waitMillis / 1_000 + 1);
         return retryLater(
                 429, reason, seconds, detail + "; try again in " + seconds + (seconds == 1 ? " second" : " seconds"));
     }
 
-    /** The operation may or may not have happened; a repeat with the same id finds out. */
+    /** Creates an error for an operation that may have happened. A retry with the same id reveals the outcome. */
     static Problem unknownOutcome(int status, String reason, String detail) {
         return new Problem(status, reason, false, 1, null, detail);
     }
 
-    /** An error with the faults of several items. */
+    /** Creates an error that lists a problem for each of several items. */
     static Problem withFaults(int status, String reason, ArrayNode faults, String detail) {
         return new Problem(status, reason, true, 0, faults, detail);
     }
@@ -93,7 +93,7 @@ final class Problem extends RuntimeException {
                         "it may have been done: " + log.getMessage() + "; repeat it with the same id to find out");
     }
 
-    /** The cause of a failed stage, without the wrapper that later stages add. */
+    /** Returns the cause of a failed stage, without the wrapper that later stages add. */
     static Throwable cause(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
@@ -106,7 +106,7 @@ final class Problem extends RuntimeException {
         return reason;
     }
 
-    /** The value of the header {@code Retry-After}; 0 for none. */
+    /** Returns the value of the header {@code Retry-After}; 0 for none. */
     int retryAfterSeconds() {
         return retryAfterSeconds;
     }

@@ -12,17 +12,17 @@ import java.util.concurrent.TimeUnit;
  */
 final class RateLimiter {
     private final Metrics metrics;
-    private final Clients clients;
-    private final Optional<RateLimit<Value.Bytes>> sessions;
-    private final Optional<RateLimit<String>> addresses;
-    private final Optional<RateLimit<String>> logins;
+    private final ClientIdentifier clients;
+    private final Optional<TokenBuckets<Value.Bytes>> sessions;
+    private final Optional<TokenBuckets<String>> addresses;
+    private final Optional<TokenBuckets<String>> logins;
 
-    RateLimiter(RequestLimits limits, Clients clients, Metrics metrics) {
+    RateLimiter(RequestLimits limits, ClientIdentifier clients, Metrics metrics) {
         this.metrics = metrics;
         this.clients = clients;
-        this.sessions = limits.session().map(RateLimit::new);
-        this.addresses = limits.address().map(RateLimit::new);
-        this.logins = limits.login().map(RateLimit::new);
+        this.sessions = limits.session().map(TokenBuckets::new);
+        this.addresses = limits.address().map(TokenBuckets::new);
+        this.logins = limits.login().map(TokenBuckets::new);
     }
 
     /**
@@ -37,24 +37,29 @@ final class RateLimiter {
         }
         boolean forwarded = clients.isForwardedByNode(exchange);
         if (!forwarded && hashesPassword(exchange.method(), path)) {
-            // counted against the address even with a session: anybody can get one, and the work is the same
-            take(logins, clients.of(exchange), "login", "to log in from this address");
+            // These count against the address even with a session, because anybody can get a session and the work is
+            // the same.
+            enforce(logins, clients.of(exchange), "login", "to log in from this address");
         }
         Optional<Value.Bytes> session = exchange.optionalSession();
         if (session.isPresent() && sessions.isPresent() && sessions.get().contains(session.get())) {
-            take(sessions, session.get(), "session", "with this session");
+            enforce(sessions, session.get(), "session", "with this session");
         } else if (!forwarded && addresses.isPresent()) {
-            take(addresses, clients.of(exchange), "address", "from this address");
+            enforce(addresses, clients.of(exchange), "address", "from this address");
         }
     }
 
-    /** Whether a request hashes a password: a login, new account or new password. Prefixes match trailing slashes. */
+    /**
+     * Returns whether a request hashes a password: a login, new account or new password. Prefixes match trailing
+     * slashes.
+     */
     private static boolean hashesPassword(String method, String path) {
         return method.equals("POST") && (path.startsWith("/api/session") || path.startsWith("/api/users"));
     }
 
-    private <K> void take(Optional<RateLimit<K>> limit, K caller, String name, String scope) {
-        long waitNanos = limit.map(it -> it.take(caller, System.nanoTime())).orElse(0L);
+    private <K> void enforce(Optional<TokenBuckets<K>> limit, K caller, String name, String scope) {
+        long waitNanos =
+                limit.map(it -> it.tryAcquire(caller, System.nanoTime())).orElse(0L);
         if (waitNanos > 0) {
             metrics.countRateLimited(name);
             throw Problem.rateLimited(
@@ -62,12 +67,12 @@ final class RateLimiter {
         }
     }
 
-    /** Counts requests of this valid session against it from now on. */
+    /** Marks a session as valid, so that its requests count against its own limit from now on. */
     void addSession(Value.Bytes session) {
         sessions.ifPresent(limit -> limit.add(session, System.nanoTime()));
     }
 
-    /** Counts requests of this ended session against their address from now on. */
+    /** Forgets an ended session, so that its requests count against the client's address from now on. */
     void removeSession(Value.Bytes session) {
         sessions.ifPresent(limit -> limit.remove(session));
     }

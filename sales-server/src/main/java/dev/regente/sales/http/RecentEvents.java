@@ -42,7 +42,7 @@ public final class RecentEvents {
         }
     }
 
-    /** The last {@code limit} events after this number that are still kept, the oldest first. */
+    /** Returns the last {@code limit} events after this number that are still kept, the oldest first. */
     public synchronized List<Line> after(long number, int limit) {
         List<Line> found = lines.stream().filter(line -> line.number() > number).toList();
         return found.subList(Math.max(0, found.size() - limit), found.size());

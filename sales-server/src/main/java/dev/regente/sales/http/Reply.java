@@ -8,7 +8,7 @@ record Reply(int status, ObjectNode body) {
         return new Reply(200, body);
     }
 
-    /** The response to a recorded object: 201 for a new one, 200 for a repeated request. */
+    /** Returns the response to a recorded object: 201 for a new one, 200 for a repeated request. */
     static Reply recorded(boolean repeat, ObjectNode body) {
         return new Reply(repeat ? 200 : 201, body);
     }

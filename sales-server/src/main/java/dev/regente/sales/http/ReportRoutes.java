@@ -16,18 +16,21 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** {@code GET /api/reports/...}: totals for managers. */
-record ReportRoutes(Api api) {
+record ReportRoutes(SalesGateway api) {
     private static final int MAX_SPANS = 4000;
     private static final int MAX_LINES = 100;
 
-    private static final Map<String, SalesView.Of> FILTERS =
-            Map.of("seller", SalesView.Of.SELLER, "store", SalesView.Of.STORE, "chain", SalesView.Of.CHAIN);
+    private static final Map<String, SalesView.Scope> FILTERS =
+            Map.of("seller", SalesView.Scope.SELLER, "store", SalesView.Scope.STORE, "chain", SalesView.Scope.CHAIN);
 
     /** The seller, store or chain to which a report is limited, or the whole network; and the period. */
-    private record Subject(SalesView.Of of, String id, Period period) {
-        /** @param filters the parameters by which this report can be limited, besides the period */
+    private record Subject(SalesView.Scope of, String id, Period period) {
+        /**
+         * Parses the subject from the query. {@code filters} are the parameters that the report accepts in addition to
+         * the period.
+         */
         static Subject of(Exchange exchange, String... filters) {
-            Query query = Query.of(
+            QueryParameters query = QueryParameters.of(
                     exchange,
                     Stream.concat(Stream.of(filters), Stream.of("from", "to")).toArray(String[]::new));
             List<String> given = Stream.of(filters)
@@ -38,7 +41,7 @@ record ReportRoutes(Api api) {
                         400, "two-filters", "give one of seller, store and chain, or none for the whole network");
             }
             return given.isEmpty()
-                    ? new Subject(SalesView.Of.NETWORK, "", query.period())
+                    ? new Subject(SalesView.Scope.NETWORK, "", query.period())
                     : new Subject(FILTERS.get(given.get(0)), query.text(given.get(0)), query.period());
         }
 
@@ -49,27 +52,27 @@ record ReportRoutes(Api api) {
         }
     }
 
-    /** The routes by their names below {@code /api/reports/}. */
-    Map<String, Routing.Call> byName() {
-        Map<String, Routing.Call> calls = new LinkedHashMap<>();
-        calls.put("seller", totalOf("cpf", SalesView.Of.SELLER));
-        calls.put("store", totalOf("store", SalesView.Of.STORE));
-        calls.put("chain", totalOf("chain", SalesView.Of.CHAIN));
+    /** Returns the routes by their names below {@code /api/reports/}. */
+    Map<String, CoordinatorRouter.Call> byName() {
+        Map<String, CoordinatorRouter.Call> calls = new LinkedHashMap<>();
+        calls.put("seller", totalOf("cpf", SalesView.Scope.SELLER));
+        calls.put("store", totalOf("store", SalesView.Scope.STORE));
+        calls.put("chain", totalOf("chain", SalesView.Scope.CHAIN));
         calls.put("network", withTotal((view, all) -> Json.object()));
         calls.put("best-seller", withTotal(ReportRoutes::bestSellers, "store", "chain"));
         calls.put("best-store", withTotal((view, all) -> withWinners(view.stores(all.period()))));
         calls.put("best-chain", withTotal((view, all) -> withWinners(view.chains(all.period()))));
         calls.put("by-day", exchange -> totalsOverTime(exchange, "days", "date", false));
         calls.put("by-month", exchange -> totalsOverTime(exchange, "months", "month", true));
-        calls.put("payments", breakdown("payments", SalesView.By.PAYMENT));
-        calls.put("customers", breakdown("customers", SalesView.By.CUSTOMER));
+        calls.put("payments", breakdown("payments", SalesView.GroupBy.PAYMENT));
+        calls.put("customers", breakdown("customers", SalesView.GroupBy.CUSTOMER));
         return calls;
     }
 
-    /** The total of the seller, store or chain that the parameter names. */
-    private Routing.Call totalOf(String parameter, SalesView.Of of) {
+    /** Creates a report of the total of the seller, store or chain that the parameter names. */
+    private CoordinatorRouter.Call totalOf(String parameter, SalesView.Scope of) {
         return exchange -> {
-            Query query = Query.of(exchange, parameter, "from", "to");
+            QueryParameters query = QueryParameters.of(exchange, parameter, "from", "to");
             String id = query.text(parameter);
             Period period = query.period();
             return report(exchange, view -> {
@@ -79,8 +82,8 @@ record ReportRoutes(Api api) {
         };
     }
 
-    /** A report with the total of its subject, after the details. */
-    private Routing.Call withTotal(BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
+    /** Creates a report that consists of the given details and the total of its subject. */
+    private CoordinatorRouter.Call withTotal(BiFunction<SalesView, Subject, ObjectNode> details, String... filters) {
         return exchange -> {
             Subject asked = Subject.of(exchange, filters);
             return report(exchange, view -> {
@@ -91,8 +94,11 @@ record ReportRoutes(Api api) {
         };
     }
 
-    /** The totals by payment method or by customer, of the sales that have one; the highest hundred. */
-    private Routing.Call breakdown(String list, SalesView.By by) {
+    /**
+     * Creates a report of the 100 highest totals by payment method or by customer. Sales without that field are left
+     * out.
+     */
+    private CoordinatorRouter.Call breakdown(String list, SalesView.GroupBy by) {
         BiFunction<SalesView, Subject, ObjectNode> lines = (view, subject) -> Json.list(
                 list,
                 view.totalsBy(by, subject.of(), subject.id(), subject.period(), MAX_LINES),
@@ -100,12 +106,12 @@ record ReportRoutes(Api api) {
         return withTotal(lines, "seller", "store", "chain");
     }
 
-    /** The totals by day or month, of one seller, store or chain or of the whole network. */
+    /** Returns the totals by day or month, of one seller, store or chain or of the whole network. */
     private CompletionStage<Reply> totalsOverTime(Exchange exchange, String list, String span, boolean byMonth) {
         Subject subject = Subject.of(exchange, "seller", "store", "chain");
         Period period = byMonth ? wholeMonths(subject.period()) : subject.period();
         return report(exchange, view -> {
-            List<SalesView.Spanned> found =
+            List<SalesView.PeriodTotal> found =
                     view.spans(subject.of(), subject.foundIn(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
@@ -115,7 +121,7 @@ record ReportRoutes(Api api) {
             long cents = 0;
             ObjectNode answer = Json.object();
             ArrayNode lines = answer.putArray(list);
-            for (SalesView.Spanned spanned : found) {
+            for (SalesView.PeriodTotal spanned : found) {
                 count += spanned.total().count();
                 cents += spanned.total().cents();
                 lines.add(Json.total(Json.object().put(span, spanned.span()), spanned.total()));
@@ -133,13 +139,13 @@ record ReportRoutes(Api api) {
         return api.readAsManager(exchange, "asks for totals", view -> Reply.ok(query.apply(view)));
     }
 
-    /** The key under which the totals of a seller, store or chain are stored. */
-    private static String totalsKey(SalesView.Of of, String id) {
-        return of == SalesView.Of.SELLER ? Cpf.parse(id).digits() : id;
+    /** Returns the key under which the totals of a seller, store or chain are stored. */
+    private static String totalsKey(SalesView.Scope of, String id) {
+        return of == SalesView.Scope.SELLER ? Cpf.parse(id).digits() : id;
     }
 
-    /** The name of a report's subject; throws 404 if there is none, as a mistyped id does not mean no sales. */
-    private static String nameOf(SalesView view, SalesView.Of of, String id) {
+    /** Returns the name of a report's subject; throws 404 if there is none, as a mistyped id does not mean no sales. */
+    private static String nameOf(SalesView view, SalesView.Scope of, String id) {
         return switch (of) {
             case NETWORK -> "";
             case CHAIN ->
@@ -162,9 +168,9 @@ record ReportRoutes(Api api) {
         return withWinners(view.sellers(subject.of(), subject.id(), subject.period()));
     }
 
-    /** A ranking, with its winners: the first and all with the same total. */
-    private static ObjectNode withWinners(List<SalesView.Ranked> ranking) {
-        List<SalesView.Ranked> winners = ranking.stream()
+    /** Returns a ranking, with its winners: the first and all with the same total. */
+    private static ObjectNode withWinners(List<SalesView.RankingRow> ranking) {
+        List<SalesView.RankingRow> winners = ranking.stream()
                 .filter(r -> r.total().cents() == ranking.get(0).total().cents())
                 .toList();
         return Json.list("winners", winners, Json::ranked).setAll(Json.list("ranking", ranking, Json::ranked));

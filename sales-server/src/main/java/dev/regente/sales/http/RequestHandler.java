@@ -30,20 +30,28 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     private static final QueuedLog LOG = QueuedLog.of(RequestHandler.class);
     private static final List<String> METHODS = List.of("GET", "HEAD", "POST", "DELETE", "OPTIONS", "PUT", "PATCH");
 
-    /** The most requests of one connection that a thread handles in a row, while other connections wait. */
+    /** The maximum number of pipelined requests that a thread handles for one connection before others get a turn. */
     private static final int MAX_IN_A_ROW = 8;
 
-    private final Routes routes;
-    private final SlowClients slowClients;
+    private final RouteTable routes;
+    private final SlowClientGuard slowClients;
     private final Executor workers;
     private final Metrics metrics;
     private final Predicate<Exchange> filter;
     private final AtomicInteger openRequests = new AtomicInteger();
     private final ThreadLocal<Streak> streaks = ThreadLocal.withInitial(Streak::new);
 
-    /** @param filter sees each request before its body is read; returns false if it has already answered */
+    /**
+     * Creates the handler.
+     *
+     * @param filter sees each request before its body is read; returns false if it has already answered
+     */
     RequestHandler(
-            Routes routes, SlowClients slowClients, Executor workers, Metrics metrics, Predicate<Exchange> filter) {
+            RouteTable routes,
+            SlowClientGuard slowClients,
+            Executor workers,
+            Metrics metrics,
+            Predicate<Exchange> filter) {
         this.routes = routes;
         this.slowClients = slowClients;
         this.workers = workers;
@@ -58,19 +66,19 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         boolean giveTurn =
                 streaks.get().isLimitReached(request.getConnectionMetaData().getId());
         String method = METHODS.contains(request.getMethod()) ? request.getMethod() : "other";
-        Routes.Match match = routes.find(method, request.getHttpURI().getPath());
-        Routes.Endpoint endpoint = match.endpoint();
+        RouteTable.Match match = routes.find(method, request.getHttpURI().getPath());
+        RouteTable.Endpoint endpoint = match.endpoint();
         Exchange exchange = new Exchange(request, response, slowClients, match);
         exchange.answered().whenComplete((all, failure) -> {
             metrics.recordRequest(method, match.pattern(), response.getStatus(), System.nanoTime() - startNanos);
             if (failure != null) {
                 callback.failed(failure);
             } else if (!exchange.isBodyRead()) {
-                // discards the rest of the request: if the connection were closed at once, the client might never read
-                // the response
+                // Drain the rest of the request. If the connection were closed at once, the client might never read the
+                // response.
                 new BodyReader(request, 0, 0, new ByteArrayOutputStream(0), whole -> callback.succeeded()).run();
             } else if (giveTurn) {
-                // the executor reads the connection's next request after all tasks that already wait
+                // The executor reads the connection's next request after all tasks that already wait.
                 request.getComponents().getExecutor().execute(callback::succeeded);
             } else {
                 callback.succeeded();
@@ -132,12 +140,12 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     // ---- the body
 
     /** Creates the error for a body that is too large, and closes the connection after the response. */
-    private static Problem tooLarge(Exchange exchange, Routes.Endpoint endpoint) {
+    private static Problem tooLarge(Exchange exchange, RouteTable.Endpoint endpoint) {
         exchange.header("Connection", "close");
         return Problem.of(413, "too-large", "this request has at most " + endpoint.maxBytes() + " bytes");
     }
 
-    private void readBody(Exchange exchange, Request request, Routes.Endpoint endpoint) {
+    private void readBody(Exchange exchange, Request request, RouteTable.Endpoint endpoint) {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream(0);
         long expectedBytes = request.getLength() < 0 ? endpoint.maxBytes() : request.getLength();
         new BodyReader(request, expectedBytes, endpoint.maxBytes(), bytes, whole -> {
@@ -160,12 +168,15 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         private final long maxBytes;
         private final ByteArrayOutputStream bytes;
         private final Consumer<Boolean> onEnd;
-        private SlowClients.Transfer transfer;
+        private SlowClientGuard.Transfer transfer;
 
         /**
+         * Creates a reader.
+         *
          * @param expectedBytes the expected size; 0 to discard the body
-         * @param maxBytes the size at which reading ends
-         * @param onEnd called at the end: true if the whole body or too much was read, false if the connection failed
+         * @param maxBytes reading stops once the body exceeds this size
+         * @param onEnd called with true if the body was read completely or exceeded the limit, and with false if the
+         *     connection failed
          */
         BodyReader(
                 Request request,
@@ -191,7 +202,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 boolean failed = Content.Chunk.isFailure(chunk);
                 boolean last = failed || chunk.isLast();
                 if (!failed && expectedBytes > 0) {
-                    // copied, because even a chunk of one byte would retain a whole buffer
+                    // Copy the bytes, because even a chunk of one byte would retain a whole buffer.
                     bytes.writeBytes(BufferUtil.toArray(chunk.getByteBuffer()));
                 }
                 chunk.release();
@@ -212,7 +223,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
 
     // ---- the route
 
-    private void dispatch(Exchange exchange, Routes.Endpoint endpoint) {
+    private void dispatch(Exchange exchange, RouteTable.Endpoint endpoint) {
         if (endpoint.quick()) {
             runRoute(exchange, endpoint.route());
             return;
@@ -225,7 +236,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         }
     }
 
-    private void runRoute(Exchange exchange, Routes.Route route) {
+    private void runRoute(Exchange exchange, RouteTable.Route route) {
         try {
             route.answer(exchange).whenComplete((any, failure) -> {
                 if (failure != null) {
@@ -233,7 +244,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                 }
             });
         } catch (RuntimeException | StackOverflowError e) {
-            // a request may cause both, and must not end more than itself; other errors end the process
+            // Bad input can cause either of these, and must fail only its own request. Other errors exit the process.
             sendProblem(exchange, e);
         }
     }

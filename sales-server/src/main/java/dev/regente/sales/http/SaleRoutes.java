@@ -4,16 +4,16 @@ import dev.regente.sales.domain.Cents;
 import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
+import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.Sale;
-import dev.regente.sales.domain.Texts;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Routes that record, show and void a sale. */
-record SaleRoutes(Services services, Api api, Metrics metrics) {
+record SaleRoutes(RouteContext services, SalesGateway api, Metrics metrics) {
     private static final int MAX_PAYMENT = 40;
     private static final String[] FIELDS = {
         "id", "store", "amount", "date", "product", "note", "payment", "customer", "returned", "original"
@@ -27,7 +27,7 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
      * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
      */
     CompletionStage<Reply> record(Exchange exchange) {
-        Body body = Body.of(exchange, FIELDS);
+        JsonBody body = JsonBody.of(exchange, FIELDS);
         String id = saleId(exchange, body);
         return api.authenticate(exchange)
                 .thenCompose(caller -> {
@@ -45,8 +45,8 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
     }
 
     /** Parses the sale in a request. */
-    static Sale parseSale(Body body, String id, Cpf seller, LocalDate today) {
-        Optional<LocalDate> date = body.optionalText("date").map(text -> Texts.date("date", text));
+    static Sale parseSale(JsonBody body, String id, Cpf seller, LocalDate today) {
+        Optional<LocalDate> date = body.optionalText("date").map(text -> InputValidation.date("date", text));
         boolean returned = body.flag("returned");
         String original = body.optionalText("original").orElse("");
         if (!original.isEmpty() && !returned) {
@@ -56,31 +56,31 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
         return new Sale(
                 id,
                 seller,
-                Texts.id("store", body.text("store")),
+                InputValidation.id("store", body.text("store")),
                 Cents.parse(body.text("amount")),
                 date.orElse(today),
                 date.isPresent(),
-                optional(body, "product", Texts.MAX_PRODUCT),
-                optional(body, "note", Texts.MAX_NOTE),
+                optional(body, "product", InputValidation.MAX_PRODUCT),
+                optional(body, "note", InputValidation.MAX_NOTE),
                 Optional.empty(),
                 new Sale.Details(
                         returned,
-                        original.isEmpty() ? "" : Texts.id("original", original),
+                        original.isEmpty() ? "" : InputValidation.id("original", original),
                         optional(body, "payment", MAX_PAYMENT),
-                        optional(body, "customer", Texts.MAX_NAME)));
+                        optional(body, "customer", InputValidation.MAX_NAME)));
     }
 
-    private static String optional(Body body, String field, int max) {
-        return Texts.optional(field, body.optionalText(field).orElse(""), max);
+    private static String optional(JsonBody body, String field, int max) {
+        return InputValidation.optional(field, body.optionalText(field).orElse(""), max);
     }
 
-    private static String saleId(Exchange exchange, Body body) {
+    private static String saleId(Exchange exchange, JsonBody body) {
         String header = exchange.header("Idempotency-Key");
         Optional<String> field = body.optionalText("id");
         if (header != null && field.isPresent() && !field.get().equals(header)) {
             throw Problem.of(400, "two-ids", "the header Idempotency-Key and the field id differ; send one of them");
         }
-        return Texts.id("id", header != null ? header : body.text("id"));
+        return InputValidation.id("id", header != null ? header : body.text("id"));
     }
 
     /** {@code GET /api/sales/{id}}. Sellers see their own sales, managers all. */
@@ -95,8 +95,8 @@ record SaleRoutes(Services services, Api api, Metrics metrics) {
 
     /** {@code POST /api/sales/{id}/void {reason}}. */
     CompletionStage<Reply> voidSale(Exchange exchange) {
-        String id = Texts.id("id", exchange.pathParam("id"));
-        String reason = Texts.reason(Body.of(exchange, "reason").text("reason"));
+        String id = InputValidation.id("id", exchange.pathParam("id"));
+        String reason = InputValidation.reason(JsonBody.of(exchange, "reason").text("reason"));
         return api.authenticateManager(exchange, "voids a sale")
                 .thenCompose(caller -> api.submit(
                         new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.now())),

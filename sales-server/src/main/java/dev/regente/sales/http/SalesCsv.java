@@ -66,10 +66,13 @@ final class SalesCsv {
     private final Form form;
     private final Executor threads;
     private final CompletableFuture<Void> done = new CompletableFuture<>();
-    /** Whether to add the columns that version 0.1 did not have: not while all are empty, for its clients' sake. */
+    /**
+     * Whether to add the columns introduced after release 0.1. They are omitted until they can have values, for the
+     * sake of old clients.
+     */
     private boolean laterColumns;
 
-    // caches of what was read from the database
+    // These maps cache names and stores that were read from the database.
     private final Map<Cpf, String> sellers = new HashMap<>();
     private final Map<String, Store> stores = new HashMap<>();
     private final Map<String, String> chains = new HashMap<>();
@@ -82,8 +85,8 @@ final class SalesCsv {
     }
 
     /**
-     * Sends all matching sales. If something fails midway, it aborts the connection, so that the client does not take a
-     * partial file for a complete one.
+     * Sends all matching sales. If something fails midway, it aborts the connection, so that the client does not
+     * mistake a partial file for a complete one.
      *
      * @param threads runs the database reads
      */
@@ -103,11 +106,11 @@ final class SalesCsv {
     private void writePage(SaleFilter filter, boolean first) {
         try {
             StringBuilder text = new StringBuilder();
-            List<SalesView.Listed> page = data.read(view -> {
+            List<SalesView.ListedSale> page = data.read(view -> {
                 if (first) {
                     text.append(header(view));
                 }
-                List<SalesView.Listed> found = view.list(filter, PAGE_SIZE);
+                List<SalesView.ListedSale> found = view.list(filter, PAGE_SIZE);
                 found.forEach(listed -> appendRow(text, listed.sale(), view));
                 return found;
             });
@@ -168,7 +171,7 @@ final class SalesCsv {
         return form == Form.SPREADSHEET ? CsvLine.spreadsheetField(text) : CsvLine.field(text);
     }
 
-    /** Formats an amount. It is never escaped: a negative one is no formula. */
+    /** Formats an amount. It is not escaped, because spreadsheets do not treat a negative number as a formula. */
     private String amount(String amount) {
         return form == Form.SPREADSHEET ? amount.replace('.', ',') : amount;
     }

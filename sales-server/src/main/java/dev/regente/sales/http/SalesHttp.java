@@ -28,7 +28,7 @@ import org.eclipse.jetty.util.thread.Scheduler;
  * client. No thread waits for a client or for the log, so a few threads serve many clients.
  */
 public final class SalesHttp implements AutoCloseable {
-    /** The largest request body. */
+    /** The maximum size of a request body. */
     static final long MAX_BODY_BYTES = 256 * 1024;
 
     private static final int MAX_THREADS = 12;
@@ -38,17 +38,17 @@ public final class SalesHttp implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 5_000;
     private static final int IDLE_MILLIS = 30_000;
     /** The idle timeout while the number of connections is at its limit. */
-    private static final int CROWDED_IDLE_MILLIS = 1_000;
+    private static final int IDLE_MILLIS_AT_LIMIT = 1_000;
 
     private static final int STOP_MILLIS = 2_000;
-    /** How much of the machine's memory the operating system uses for a client that does not read. */
+    /** The socket send buffer, which limits the kernel memory used for a client that does not read. */
     private static final int SEND_BUFFER_BYTES = 128 * 1024;
 
     private final Server server;
     private final ServerConnector connector;
     private final ThreadPoolExecutor workers;
-    private final Optional<Certificate> certificate;
-    private final Passwords passwords;
+    private final Optional<HttpsCertificate> certificate;
+    private final PasswordHasher passwords;
     private final NodeRoutes node;
     private final EventRoutes events;
     private final RequestHandler handler;
@@ -59,7 +59,7 @@ public final class SalesHttp implements AutoCloseable {
      * @throws UncheckedIOException if the port is in use
      * @throws IllegalArgumentException with a one-line message, if the certificate is invalid
      */
-    public static SalesHttp start(HttpSettings settings, Services services, NodeHealth health) {
+    public static SalesHttp start(HttpSettings settings, RouteContext services, NodeHealth health) {
         SalesHttp http = new SalesHttp(settings, services, health);
         try {
             http.server.start();
@@ -73,8 +73,8 @@ public final class SalesHttp implements AutoCloseable {
         }
     }
 
-    private SalesHttp(HttpSettings settings, Services services, NodeHealth health) {
-        certificate = settings.tls().map(files -> new Certificate(files, settings.calledAs()));
+    private SalesHttp(HttpSettings settings, RouteContext services, NodeHealth health) {
+        certificate = settings.tls().map(files -> new HttpsCertificate(files, settings.publicHost()));
         QueuedThreadPool threads = new QueuedThreadPool(MAX_THREADS, MIN_THREADS);
         threads.setName("http");
         threads.setDaemon(true);
@@ -84,43 +84,43 @@ public final class SalesHttp implements AutoCloseable {
                 10,
                 TimeUnit.SECONDS,
                 new LinkedBlockingQueue<>(MAX_WAITING),
-                Threads.daemons("http-worker"));
+                Threads.daemonFactory("http-worker"));
         workers.allowCoreThreadTimeOut(true);
         Scheduler scheduler = new ScheduledExecutorScheduler("http-timeouts", true);
         server = new Server(threads, scheduler, null);
-        ShortTasks shortTasks = new ShortTasks(threads);
+        BatchingExecutor shortTasks = new BatchingExecutor(threads);
         connector = connector(settings, shortTasks);
         server.addConnector(connector);
         NetworkConnectionLimit limit = new NetworkConnectionLimit(MAX_CONNECTIONS, connector);
-        limit.setEndPointIdleTimeout(CROWDED_IDLE_MILLIS);
+        limit.setEndPointIdleTimeout(IDLE_MILLIS_AT_LIMIT);
         server.addBean(limit);
-        server.setErrorHandler(new MalformedRequests());
-        // by default Jetty waits for idle clients
+        server.setErrorHandler(new MalformedRequestHandler());
+        // By default Jetty waits for idle clients.
         server.setStopTimeout(0);
 
         Metrics metrics = new Metrics(services.log(), services.database(), health);
         certificate.ifPresent(metrics::addExpiryOf);
-        Clients clients = new Clients(services.log(), settings.proxies());
+        ClientIdentifier clients = new ClientIdentifier(services.log(), settings.proxies());
         RateLimiter limiter = new RateLimiter(settings.limits(), clients, metrics);
-        ClientLimits limits =
-                new ClientLimits(services, clients, settings.limits().newAccount());
-        Forwarding forwarding =
-                new Forwarding(workers, certificate, settings, services.log().secret());
-        Api api = new Api(services, limiter, workers, shortTasks);
-        Origins origins = new Origins(services);
-        Pages pages = new Pages(services, origins);
-        passwords = new Passwords(services.passwordCost());
+        AccountLimits limits =
+                new AccountLimits(services, clients, settings.limits().newAccount());
+        RequestForwarder forwarding = new RequestForwarder(
+                workers, certificate, settings, services.log().secret());
+        SalesGateway api = new SalesGateway(services, limiter, workers, shortTasks);
+        OriginPolicy origins = new OriginPolicy(services);
+        PageRoutes pages = new PageRoutes(services, origins);
+        passwords = new PasswordHasher(services.passwordCost());
         node = new NodeRoutes(services, metrics, health, certificate);
         events = new EventRoutes(services, api);
-        Routes routes = new Routes();
+        RouteTable routes = new RouteTable();
         pages.addTo(routes);
         addNodeRoutes(routes);
-        Routing routing = new Routing(services.log(), forwarding, workers);
+        CoordinatorRouter routing = new CoordinatorRouter(services.log(), forwarding, workers);
         addAccountRoutes(routes, routing, new AccountRoutes(services, api, passwords), limits);
         addSalesRoutes(routes, routing, services, api, metrics);
         services.demo().ifPresent(demo -> new DemoRoutes(services.log(), demo, forwarding).addTo(routes));
-        SlowClients slowClients =
-                new SlowClients(Runtime.getRuntime().maxMemory() / 4, scheduler, metrics::countDropped);
+        SlowClientGuard slowClients =
+                new SlowClientGuard(Runtime.getRuntime().maxMemory() / 4, scheduler, metrics::countDropped);
         handler = new RequestHandler(routes, slowClients, workers, metrics, exchange -> {
             services.demo().ifPresent(DemoControls::awaitResume);
             if (certificate.isPresent() && !exchange.isEncrypted()) {
@@ -137,11 +137,12 @@ public final class SalesHttp implements AutoCloseable {
         server.setHandler(handler);
     }
 
-    private ServerConnector connector(HttpSettings settings, ShortTasks shortTasks) {
+    private ServerConnector connector(HttpSettings settings, BatchingExecutor shortTasks) {
         HttpConfiguration http = new HttpConfiguration();
         http.setSendServerVersion(false);
         Executor threads = server.getThreadPool();
-        // after a group of responses, many connections read their next request: few threads are woken for that
+        // After a group of responses, many connections read their next request at once. Batch those tasks on a few
+        // threads.
         Executor executor = task -> (task instanceof Connection ? shortTasks : threads).execute(task);
         ServerConnector made = new ServerConnector(server, executor, null, null, 1, 1, protocols(http));
         made.setHost(settings.host());
@@ -158,7 +159,7 @@ public final class SalesHttp implements AutoCloseable {
         if (certificate.isEmpty()) {
             return new ConnectionFactory[] {plain};
         }
-        // no SNI check: the certificate was validated for the advertised host, but clients may use other names
+        // No SNI check: the certificate was validated for the advertised host, but clients may use other names.
         http.addCustomizer(new SecureRequestCustomizer(false));
         SslConnectionFactory encrypted =
                 new SslConnectionFactory(certificate.get().factory(), HttpVersion.HTTP_1_1.asString());
@@ -166,7 +167,7 @@ public final class SalesHttp implements AutoCloseable {
     }
 
     /** Adds the routes that every node answers itself. */
-    private void addNodeRoutes(Routes routes) {
+    private void addNodeRoutes(RouteTable routes) {
         routes.getQuick("/api/openapi.json", node::openApi)
                 .getQuick("/api/cluster", node::cluster)
                 .getQuick("/health/live", node::live)
@@ -175,28 +176,33 @@ public final class SalesHttp implements AutoCloseable {
                 .get("/api/events", events::listen);
     }
 
-    private static void addAccountRoutes(Routes routes, Routing routing, AccountRoutes accounts, ClientLimits limits) {
+    private static void addAccountRoutes(
+            RouteTable routes, CoordinatorRouter routing, AccountRoutes accounts, AccountLimits limits) {
         routes.post(
                         "/api/session",
-                        limits.password(accounts.withoutSampleLogins(routing.onCoordinator(accounts::logIn))))
+                        limits.limitPasswordChecks(
+                                accounts.withoutSampleLogins(routing.onCoordinator(accounts::logIn))))
                 .get("/api/session", routing.onCoordinatorOrStale(accounts::whoAmI))
                 .delete("/api/session", routing.onCoordinator(accounts::logOut))
-                .post("/api/session/password", limits.password(routing.onCoordinator(accounts::changePassword)))
-                .post("/api/users", limits.newAccount(routing.onCoordinator(accounts::register)))
+                .post(
+                        "/api/session/password",
+                        limits.limitPasswordChecks(routing.onCoordinator(accounts::changePassword)))
+                .post("/api/users", limits.limitNewAccounts(routing.onCoordinator(accounts::register)))
                 .get("/api/users", routing.onCoordinatorOrStale(accounts::list))
                 .post("/api/users/{cpf}/password", routing.onCoordinator(accounts::resetPassword))
                 .post("/api/users/{cpf}/close", routing.onCoordinator(accounts::close));
     }
 
-    private void addSalesRoutes(Routes routes, Routing routing, Services services, Api api, Metrics metrics) {
+    private void addSalesRoutes(
+            RouteTable routes, CoordinatorRouter routing, RouteContext services, SalesGateway api, Metrics metrics) {
         CatalogRoutes catalog = new CatalogRoutes(api);
         SaleRoutes sales = new SaleRoutes(services, api, metrics);
         BatchRoutes batches = new BatchRoutes(services, api);
         ListRoutes lists = new ListRoutes(api, services.database(), workers);
         ReportRoutes reports = new ReportRoutes(api);
-        routes.postQuick("/api/sales", routing.onCoordinatorOnce(sales::record))
+        routes.postQuick("/api/sales", routing.onCoordinatorIdempotent(sales::record))
                 .post("/api/sales/{id}/void", routing.onCoordinator(sales::voidSale))
-                .post("/api/batches", routing.onCoordinatorOnce(batches::record))
+                .post("/api/batches", routing.onCoordinatorIdempotent(batches::record))
                 .postFile(
                         "/api/import-preview",
                         ImportRoutes.MAX_FILE_BYTES,
@@ -218,20 +224,20 @@ public final class SalesHttp implements AutoCloseable {
                 .forEach((name, call) -> routes.get("/api/reports/" + name, routing.onCoordinatorOrStale(call)));
     }
 
-    /** The port on which the server listens. */
+    /** Returns the port on which the server listens. */
     public int port() {
         return connector.getLocalPort();
     }
 
     /** Lets {@code /health/ready} report that the node is ready. */
-    public void markRehearsed() {
-        node.markRehearsed();
+    public void markStarted() {
+        node.markStarted();
     }
 
     @Override
     public void close() {
         events.close();
-        certificate.ifPresent(Certificate::close);
+        certificate.ifPresent(HttpsCertificate::close);
         try {
             connector.close();
             handler.awaitIdle(STOP_MILLIS);

@@ -35,7 +35,7 @@ record VisibleSales(SalesView view, Caller caller, Limits limits) implements Rec
         Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
         SaleFilter filter = new SaleFilter(
                 new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());
-        List<SalesView.Listed> page = view.list(filter, PAGE);
+        List<SalesView.ListedSale> page = view.list(filter, PAGE);
         while (!page.isEmpty()) {
             limits.checkTime();
             page.forEach(listed -> each.accept(recorded(listed.sale())));

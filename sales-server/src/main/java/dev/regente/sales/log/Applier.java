@@ -19,14 +19,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Applies committed entries to the database on a thread of its own. A transaction collects the entries of 50 ms, since
- * many small ones cost several times as much. It is committed earlier when a caller's answer depends on that, or when
- * an action is queued, which runs after all entries before it. On a follower no caller waits, so the thread wakes only
- * once in 50 ms.
+ * Applies committed log entries to the node's database on a dedicated thread. Entries are batched into one transaction
+ * for up to 50 ms, because many small transactions cost several times as much. A transaction commits earlier if a
+ * caller's response depends on it, or if an action is queued behind its entries. On a follower no caller waits, so the
+ * thread wakes only every 50 ms.
  *
- * <p>While another program locks the database, the applier retries: the log has the entries, and each attempt has the
- * same outcome. On any other failure it stops for good and reports the reason: a node must not continue with a state
- * that no longer changes.
+ * <p>While another program locks the database, the applier retries. That is safe because applying an entry is
+ * deterministic. On any other failure it stops permanently and reports the reason, because a node must not keep serving
+ * data that no longer changes.
  */
 final class Applier {
     private static final QueuedLog LOG = QueuedLog.of(Applier.class).onAllThreads();
@@ -35,21 +35,21 @@ final class Applier {
     private static final long BATCH_NANOS = 50_000_000;
     /** Pause between two attempts to use a database that another program locks. */
     private static final long RETRY_MILLIS = 100;
-    /** Entries that wait for a locked database may take 1/4 of this process's memory. */
-    private static final int BACKLOG_PART_OF_MEMORY = 4;
+    /** Entries that wait for a locked database may use up to a quarter of the heap. */
+    private static final int BACKLOG_HEAP_DIVISOR = 4;
 
     /** An entry, or an action to run between entries. */
     private record Step(SalesDatabase.CommittedEntry entry, long request, Runnable action) {}
 
     /** An outcome that is reported only after the commit, when readers see its effects. */
-    private record Withheld(long request, SalesDatabase.Outcome outcome) {}
+    private record DeferredOutcome(long request, SalesDatabase.Outcome outcome) {}
 
     private final SalesDatabase database;
     private final BiConsumer<Long, SalesDatabase.Outcome> onApplied;
     private final Consumer<String> onLocked;
     private final Consumer<String> onFailure;
 
-    /** Unbounded, but small: the replica's log holds its entries in memory anyway. */
+    /** The queue needs no bound, because the replica's log keeps the same entries in memory anyway. */
     private final Queue<Step> queue = new ConcurrentLinkedQueue<>();
 
     /** Whether a caller waits for a step in the queue. */
@@ -58,7 +58,9 @@ final class Applier {
     /** Whether the thread sleeps until a step arrives. */
     private volatile boolean idle;
 
-    /** Bytes of all entries received. Only one thread writes this field, as with {@link #decidedBytes}. */
+    /**
+     * The total bytes of all entries received. This field and {@link #decidedBytes} each have a single writer thread.
+     */
     private volatile long receivedBytes;
 
     private volatile long decidedBytes;
@@ -66,15 +68,15 @@ final class Applier {
     private final Thread thread;
     /** Steps taken from the queue, but not done yet. */
     private final Deque<Step> pending = new ArrayDeque<>();
-    /** Steps decided in the open transaction; they are decided again if the commit fails. */
+    /** The entries applied in the open transaction. They are applied again if the commit fails. */
     private final List<Step> uncommitted = new ArrayList<>();
 
-    private final List<Withheld> withheld = new ArrayList<>();
+    private final List<DeferredOutcome> deferred = new ArrayList<>();
     private final CountDownLatch stopped = new CountDownLatch(1);
     /** When the open transaction must be committed. */
     private long commitAtNanos;
 
-    /** Why nothing can be applied at this moment; empty if all is well. */
+    /** Why entries cannot be applied at the moment; empty if they can. */
     private volatile Optional<String> trouble = Optional.empty();
 
     private long troubleSinceNanos;
@@ -84,7 +86,7 @@ final class Applier {
      * Creates an applier; {@link #start} starts it. All callbacks run on its own thread.
      *
      * @param onApplied receives the outcome of each request of this node
-     * @param onLocked called once when another program locks the database, as nobody knows for how long
+     * @param onLocked called once when another program locks the database, so that waiting callers can try another node
      * @param onFailure called with the reason when nothing can be applied any more
      */
     Applier(
@@ -104,7 +106,10 @@ final class Applier {
         thread.start();
     }
 
-    /** Queues an entry; {@code request} is 0 unless a caller on this node waits for it. For one thread. */
+    /**
+     * Queues an entry. Must always be called from the same thread. {@code request} is 0 unless a caller on this node
+     * waits for the entry.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     void submit(SalesDatabase.CommittedEntry entry, long request) {
         receivedBytes += entry.payload().length();
@@ -121,13 +126,13 @@ final class Applier {
         LockSupport.unpark(thread);
     }
 
-    /** Returns the bytes of the entries that were received and are not decided yet. Thread-safe. */
+    /** Returns the bytes of the entries that were received and are not applied yet. Thread-safe. */
     long backlog() {
         long done = decidedBytes;
         return receivedBytes - done;
     }
 
-    /** Why nothing can be applied although the node runs; empty if all is well. Thread-safe. */
+    /** Returns why entries cannot be applied at the moment; empty if they can. Thread-safe. */
     Optional<String> trouble() {
         return trouble;
     }
@@ -138,7 +143,7 @@ final class Applier {
         wake();
     }
 
-    /** Stops after the queued steps; waits for that, but only for a bounded time. */
+    /** Stops the thread after the queued steps, and waits a few seconds for it to exit. */
     void stop() {
         runInOrder(() -> ended = true);
         stopped.countDown();
@@ -175,13 +180,12 @@ final class Applier {
             commitAtNanos = System.nanoTime() + BATCH_NANOS;
         }
         if (pending.isEmpty() && !urgent) {
-            // never longer than one batch
             sleep(Math.min(BATCH_NANOS, commitAtNanos - System.nanoTime()));
             if (!urgent) {
                 commitAtNanos = System.nanoTime();
             }
         }
-        // reset before the queue is read, so that every later step wakes this thread again
+        // Reset the flag before reading the queue, so that every later step wakes this thread again.
         urgent = false;
         for (Step step = queue.poll(); step != null; step = queue.poll()) {
             pending.add(step);
@@ -214,7 +218,7 @@ final class Applier {
                 commit();
                 next.action().run();
                 pending.remove();
-            } else if (!withheld.isEmpty() || System.nanoTime() - commitAtNanos >= 0) {
+            } else if (!deferred.isEmpty() || System.nanoTime() - commitAtNanos >= 0) {
                 commit();
             }
         }
@@ -234,7 +238,7 @@ final class Applier {
         }
         Iterator<Step> steps = entries.iterator();
         database.decide(entries.stream().map(Step::entry).toList(), outcome -> {
-            // entries that were applied before have no outcome
+            // Entries that were applied before have no outcome.
             Step step = steps.next();
             while (step.entry().index() != outcome.index()) {
                 step = steps.next();
@@ -258,7 +262,7 @@ final class Applier {
         if (canReportEarly(outcome)) {
             onApplied.accept(request, outcome);
         } else {
-            withheld.add(new Withheld(request, outcome));
+            deferred.add(new DeferredOutcome(request, outcome));
         }
     }
 
@@ -268,11 +272,14 @@ final class Applier {
             clearTrouble();
         }
         uncommitted.clear();
-        withheld.forEach(each -> onApplied.accept(each.request(), each.outcome()));
-        withheld.clear();
+        deferred.forEach(each -> onApplied.accept(each.request(), each.outcome()));
+        deferred.clear();
     }
 
-    /** Queues the rolled-back steps again, and waits while another program locks the database; false to give up. */
+    /**
+     * Queues the rolled-back entries again and pauses before the next attempt. Returns false if the applier should give
+     * up.
+     */
     @SuppressWarnings("NonAtomicVolatileUpdate") // only one thread writes the field
     private boolean prepareRetry(String reason) {
         decidedBytes -= bytes(uncommitted);
@@ -280,14 +287,14 @@ final class Applier {
             pending.addFirst(uncommitted.get(i));
         }
         uncommitted.clear();
-        withheld.clear();
+        deferred.clear();
         if (trouble.isEmpty()) {
             LOG.warn("{}; this node tries again until it is free", reason);
             troubleSinceNanos = System.nanoTime();
             trouble = Optional.of(reason);
             onLocked.accept(reason);
         }
-        if (backlog() > Runtime.getRuntime().maxMemory() / BACKLOG_PART_OF_MEMORY) {
+        if (backlog() > Runtime.getRuntime().maxMemory() / BACKLOG_HEAP_DIVISOR) {
             onFailure.accept(reason + "; " + backlog() / 1_000_000
                     + " MB of sales wait for it, and this node's memory allows no more: end that program");
             return false;
@@ -311,8 +318,9 @@ final class Applier {
     }
 
     /**
-     * Whether the caller may have its answer before the commit. This holds for sales: the log has them, and a read that
-     * begins after the answer waits for the commit. Not so for closed sessions, which requests look up without the log.
+     * Returns whether the caller may get its response before the transaction commits. That is safe for sales, because
+     * they are durable in the log and any later read waits for the commit. It is not safe for other commands: sessions,
+     * for example, are looked up in the database without waiting for the log.
      */
     private static boolean canReportEarly(SalesDatabase.Outcome outcome) {
         Decision decision = outcome.decision().orElse(null);

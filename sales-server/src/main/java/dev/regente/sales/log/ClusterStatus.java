@@ -8,17 +8,18 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The cluster as one node sees it at one moment. Only {@link SalesLog#confirmRead} makes sure that this is still true.
+ * One node's view of the cluster at one moment. The view may already be outdated; use {@link SalesLog#confirmRead}
+ * where that matters.
  *
  * @param self this node
- * @param leader the leader, if known; it may not serve yet
- * @param term the term of the leader, or of the last one; 0 if this node has known none since it started
+ * @param leader the leader, if known; it may not accept requests yet
+ * @param term the term of the current or last leader; 0 if this node has known none since it started
  * @param token the fencing token under which this node serves, 0 if it does not
  * @param serving whether this node is the coordinator and accepts requests
- * @param ageMillis how long ago this node's data was known to be complete; empty if it never was
+ * @param ageMillis how long ago this node's data was last known to be up to date; empty if it never was
  * @param nodes all configured nodes, in configured order
- * @param trouble why this node can neither serve nor answer queries although it runs; empty if all is well
- * @param clocks the wall clocks of the nodes, as far as known here
+ * @param trouble why this running node can neither coordinate nor answer queries; empty if it is healthy
+ * @param clocks how the nodes' wall clocks differ, as far as this node knows
  */
 public record ClusterStatus(
         NodeId self,
@@ -36,13 +37,13 @@ public record ClusterStatus(
     }
 
     /**
-     * A configured node.
+     * A member of the cluster.
      *
-     * @param address where its election listens, {@code host:port}
-     * @param role {@code voter} or {@code witness}
-     * @param lastIndex the last index of its log, as far as known here
-     * @param http where it answers requests, once it has reported that
-     * @param layout the newest layout of log entries that it can read; 0 until it has reported that
+     * @param address the {@code host:port} of its election port
+     * @param role {@code voter}, {@code witness} or {@code observer}
+     * @param lastIndex the last index of its log, if this node knows it
+     * @param http its HTTP address, once it has reported one
+     * @param layout the newest format version of log entries that it can read; 0 until it has reported one
      */
     public record Node(
             NodeId id, String address, String role, OptionalLong lastIndex, Optional<URI> http, long layout) {}
@@ -52,8 +53,8 @@ public record ClusterStatus(
         return nodes.stream().filter(node -> node.id().equals(id)).findFirst();
     }
 
-    /** Returns the first voter not known to read entries of this layout. */
-    public Optional<Node> cannotRead(long layout) {
+    /** Returns the first voter that is not known to read log entries of this format version. */
+    public Optional<Node> firstVoterUnableToRead(long layout) {
         return nodes.stream()
                 .filter(node -> node.role().equals("voter") && node.layout() < layout)
                 .findFirst();
@@ -67,12 +68,12 @@ public record ClusterStatus(
                 .orElse(0);
     }
 
-    /** Returns where callers reach this node, once it has reported that. */
+    /** Returns this node's advertised HTTP address. */
     public Optional<URI> ownHttp() {
         return node(self).flatMap(Node::http);
     }
 
-    /** Returns where the leader answers requests, if it is another node and its address is known. */
+    /** Returns the leader's HTTP address, if the leader is another node and its address is known. */
     public Optional<URI> leaderHttp() {
         return leader.filter(id -> !id.equals(self)).flatMap(this::node).flatMap(Node::http);
     }

@@ -6,10 +6,10 @@ import dev.regente.election.kernel.NodeId;
 /** A request of a node to its {@link ContactKernel}. */
 public sealed interface ContactAsk extends Ask {
 
-    /** Reports the end of this node's log. The others learn it within about a second. */
+    /** Publishes the last index of this node's log. The other nodes learn it within about a second. */
     record ReportLogEnd(long lastIndex) implements ContactAsk {}
 
-    /** Reports why this node cannot lead, in words; empty if it can. The others learn it at once. */
+    /** Publishes why this node cannot lead, or an empty text if it can. The other nodes are told at once. */
     record ReportState(String state) implements ContactAsk {}
 
     /** Sends a message once; it may be lost. */

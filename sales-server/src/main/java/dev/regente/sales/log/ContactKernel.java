@@ -14,9 +14,10 @@ import java.time.Duration;
 import java.util.TreeSet;
 
 /**
- * Exchanges HTTP addresses, so that a follower can redirect a caller to the coordinator: each node sends its own to
- * each connected peer until the peer has confirmed it. It also sends the length of its log once a second, reports
- * connections, and carries operators' commands to the coordinator. Safety does not depend on it.
+ * Exchanges status between the sales servers, outside the replicated log. Each node sends its HTTP address to every
+ * connected peer until the peer confirms it, so that followers can redirect clients to the coordinator. The kernel also
+ * sends the node's last log index once a second, reports connections, and carries snapshots and operator commands.
+ * Safety does not depend on it.
  */
 public final class ContactKernel implements Kernel<ContactMessage>, Event.Handler<ContactMessage> {
     private static final String TIMER = "contact";
@@ -25,7 +26,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
 
     private final String http;
     private final TreeSet<NodeId> connected = new TreeSet<>();
-    private final TreeSet<NodeId> noted = new TreeSet<>();
+    private final TreeSet<NodeId> confirmedPeers = new TreeSet<>();
     private final long process;
     private long lastIndex;
     private String state = "";
@@ -33,7 +34,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     /**
      * Creates the kernel of a node that answers HTTP at this address.
      *
-     * @param process a different number for each process of the node; 0 to omit it
+     * @param process a random id that changes when the node restarts; 0 to omit it
      */
     public ContactKernel(String http, long process) {
         this.http = http;
@@ -53,7 +54,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     @Override
     public void linkUp(NodeId peer, Host<ContactMessage> host) {
         connected.add(peer);
-        noted.remove(peer);
+        confirmedPeers.remove(peer);
         host.send(peer, address());
         host.publish(new ContactNotice.Link(peer, true));
     }
@@ -71,10 +72,10 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     @Override
     public void timerFired(String timer, Host<ContactMessage> host) {
         for (NodeId peer : connected) {
-            if (!noted.contains(peer)) {
+            if (!confirmedPeers.contains(peer)) {
                 host.send(peer, address());
             }
-            // sent again even if unchanged: a message may be lost
+            // The index is sent even if it is unchanged, because the previous message may have been lost.
             host.send(peer, new ContactMessage.LogEnd(lastIndex));
         }
         host.startTimer(TIMER, INTERVAL_NANOS, INTERVAL_NANOS);
@@ -83,7 +84,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
     @Override
     public void received(NodeId from, ContactMessage message, Host<ContactMessage> host) {
         if (message instanceof ContactMessage.AddressReceived) {
-            noted.add(from);
+            confirmedPeers.add(from);
             return;
         }
         if (message instanceof ContactMessage.Address address) {
@@ -104,7 +105,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
         } else if (ask instanceof ContactAsk.ReportState change) {
             state = change.state()
                     .substring(0, Math.min(MAX_CHARACTERS, change.state().length()));
-            noted.clear();
+            confirmedPeers.clear();
             connected.forEach(peer -> host.send(peer, address()));
         } else if (ask instanceof ContactAsk.Send send) {
             host.send(send.to(), send.message());
@@ -135,7 +136,7 @@ public final class ContactKernel implements Kernel<ContactMessage>, Event.Handle
 
     private void fields(StateFields fields) {
         fields.nodes("connected", connected);
-        fields.nodes("noted", noted);
+        fields.nodes("noted", confirmedPeers);
         lastIndex = fields.number("last", lastIndex);
         state = fields.text("state", state);
     }

@@ -2,16 +2,16 @@ package dev.regente.sales.log;
 
 import dev.regente.election.kernel.Value;
 
-/** Messages that the sales servers of a cluster exchange besides those of the log. */
+/** The status, snapshot and operator messages that sales servers exchange through their {@link ContactKernel}s. */
 public sealed interface ContactMessage {
 
     /**
-     * The sender answers HTTP at this address.
+     * Announces the sender's HTTP address and status.
      *
-     * @param layout the newest layout of log entries that the sender can read; version 0.1 omits it, and reads only the
-     *     first layout
-     * @param process distinguishes processes of the sender; 0 if omitted
-     * @param state why the sender cannot lead, in words; empty if it can
+     * @param layout the newest format version of log entries that the sender can read; release 0.1 omits it and reads
+     *     only version 1
+     * @param process a random id that changes when the sender restarts; 0 if omitted
+     * @param state why the sender cannot lead, as text for the log; empty if it can
      */
     record Address(String http, long layout, long process, String state) implements ContactMessage {}
 
@@ -26,22 +26,23 @@ public sealed interface ContactMessage {
     record LogEnd(long lastIndex) implements ContactMessage {}
 
     /**
-     * Requests a part of a snapshot of the receiver's state.
+     * Requests a part of a snapshot of the receiver's database.
      *
-     * @param index the end of the snapshot that the sender has in part; 0 for any that ends at {@code base} or later
-     * @param offset how much of it the sender has, bytes
+     * @param base the lowest log index that the snapshot must reach
+     * @param index the last log index of the snapshot that the sender is downloading; 0 to start a new download
+     * @param offset how many bytes of that snapshot the sender already has
      */
     record SnapshotPartRequest(long base, long index, long offset) implements ContactMessage {}
 
     /**
      * A part of a snapshot.
      *
-     * @param index where the snapshot ends
-     * @param offset where the part begins, bytes
-     * @param total length of the snapshot, bytes
+     * @param index the last log index in the snapshot
+     * @param offset where the part begins, in bytes
+     * @param total the size of the whole snapshot, in bytes
      */
     record SnapshotPart(long index, long offset, long total, Value.Bytes bytes) implements ContactMessage {}
 
-    /** To the coordinator: a command from an operator of the sender's node. */
+    /** Asks the coordinator to submit a command that an operator gave on the sender's machine. */
     record OperatorCommand(Value.Bytes payload) implements ContactMessage {}
 }

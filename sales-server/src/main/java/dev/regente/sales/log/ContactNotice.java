@@ -6,7 +6,7 @@ import dev.regente.election.kernel.Notice;
 /** An event that a {@link ContactKernel} publishes on its own node. */
 public sealed interface ContactNotice extends Notice {
 
-    /** The connection with this node began or ended. */
+    /** The connection to a peer was opened or closed. */
     record Link(NodeId peer, boolean up) implements ContactNotice {}
 
     /** A message arrived. */

@@ -11,21 +11,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Checks once a second whether this node reaches the shared database. A node that does not reports that it cannot lead,
- * and if it is the coordinator it hands the lead to another that can. While no other node can, it keeps the lead: the
- * lead then does not circulate among nodes that cannot write either, and the coordinator continues as soon as the
- * database answers.
+ * Checks once a second whether this node can write to the shared database. If it cannot, the node becomes ineligible,
+ * and a coordinator transfers leadership to an eligible node. If no other node is eligible, the coordinator keeps its
+ * leadership. That avoids pointless failovers, and lets it continue as soon as the database is back.
  *
- * <p>Runs on a thread of its own. Safety does not depend on it: the fencing token decides who may write.
+ * <p>The checks run on a dedicated thread. Safety does not depend on them, because the fencing token decides who may
+ * write.
  */
 final class DatabaseWatch implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(DatabaseWatch.class).onAllThreads();
     private static final long CHECK_MILLIS = 1_000;
-    /** Failed checks in a row before this node reports that it cannot lead: one is tolerated. */
+    /** The number of consecutive failed checks after which this node becomes ineligible. */
     private static final int FAILURES_BEFORE_REPORT = 2;
-    /** Failed checks in a row before a hand-off: other nodes without the database have time to notice that, too. */
+    /**
+     * The number of consecutive failed checks before a transfer. The extra check lets other nodes notice the same
+     * outage first.
+     */
     private static final int FAILURES_BEFORE_HAND_OFF = 3;
-    /** The longest pause between two attempts to hand off, in checks; pauses double up to this. */
+    /** The longest pause between two transfer attempts, counted in checks. The pause doubles up to this limit. */
     private static final int MAX_PAUSE = 8;
 
     private final NodeId self;
@@ -45,7 +48,7 @@ final class DatabaseWatch implements AutoCloseable {
      * Creates a watch; {@link #start} starts it.
      *
      * @param check returns why the database cannot be written to, or empty; may block for a few seconds
-     * @param onLost called when this node is found not to reach the database
+     * @param onLost called when the database becomes unavailable
      */
     DatabaseWatch(NodeId self, Supplier<Optional<String>> check, Runnable onLost, Election election) {
         this.self = self;
@@ -59,19 +62,19 @@ final class DatabaseWatch implements AutoCloseable {
         thread.start();
     }
 
-    /** Why this node does not reach the database; empty if it does. */
+    /** Returns why the database is unavailable; empty if it is available. */
     Optional<String> trouble() {
         return trouble;
     }
 
-    /** How long ago the database last answered; 0 while all is well. */
+    /** Returns how long ago the database last answered; 0 while it is available. */
     OptionalLong ageMillis() {
         return OptionalLong.of(trouble.isEmpty() ? 0 : (System.nanoTime() - answeredNanos) / 1_000_000);
     }
 
     private void run() {
         try {
-            Runnable check = Threads.repeatable(this::runCheck);
+            Runnable check = Threads.guarded(this::runCheck);
             while (!closed.await(CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
                 check.run();
             }
@@ -83,16 +86,16 @@ final class DatabaseWatch implements AutoCloseable {
     void runCheck() {
         Optional<String> failure = check.get();
         if (failure.isEmpty()) {
-            reached();
+            onAvailable();
         } else {
             failures++;
             if (failures >= FAILURES_BEFORE_REPORT) {
-                lost(failure.get());
+                onUnavailable(failure.get());
             }
         }
     }
 
-    private void reached() {
+    private void onAvailable() {
         answeredNanos = System.nanoTime();
         failures = 0;
         if (trouble.isPresent()) {
@@ -103,7 +106,7 @@ final class DatabaseWatch implements AutoCloseable {
     }
 
     @SuppressWarnings("FutureReturnValueIgnored") // the result is reported as an event
-    private void lost(String reason) {
+    private void onUnavailable(String reason) {
         boolean isNew = trouble.isEmpty();
         trouble = Optional.of(reason);
         if (isNew) {

@@ -5,14 +5,17 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The age of a follower's data: the time since a message of the coordinator whose committed entries have all been
- * applied here. One thread writes, any may read.
+ * Tracks how stale a follower's data is. The age is the time since the last coordinator message whose committed entries
+ * have all been applied on this node. One thread updates it, and any thread may read it.
  */
 final class Freshness {
-    /** How old a node's data may be for it to take the lead. */
+    /** The maximum age of a node's data for it to take over leadership. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    /** After this time without a coordinator, even a node that is catching up may be the best one. */
+    /**
+     * After this long without a coordinator, a node that is catching up becomes eligible, because its log may be the
+     * best one left.
+     */
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** A node that lacks at most this many entries when it starts does not count as catching up. */
@@ -20,7 +23,7 @@ final class Freshness {
 
     private volatile OptionalLong freshAtNanos = OptionalLong.empty();
     private volatile long heardAtNanos;
-    /** Whether this process still lacks entries that the coordinator had committed before its first message here. */
+    /** Whether this process still lacks entries that were already committed when it first heard from a coordinator. */
     private volatile boolean catchingUp;
 
     private ReplicaNotice.LeaderHeard notYetApplied;
@@ -44,7 +47,7 @@ final class Freshness {
         catchingUp = false;
     }
 
-    /** Returns the age; empty if this process never had everything that a coordinator had committed. */
+    /** Returns the age of the data; empty if this process has never caught up with a coordinator. */
     OptionalLong ageMillis() {
         OptionalLong fresh = freshAtNanos;
         return fresh.isEmpty()
@@ -52,12 +55,15 @@ final class Freshness {
                 : OptionalLong.of(Math.max(0, (System.nanoTime() - fresh.getAsLong()) / 1_000_000));
     }
 
-    /** Whether this node still applies entries from before its start, while a coordinator is active. */
+    /**
+     * Returns whether this node is still applying entries that it missed while it was down, and a coordinator is
+     * active.
+     */
     boolean isCatchingUp() {
         return catchingUp && System.nanoTime() - heardAtNanos < SILENCE_NANOS;
     }
 
-    /** Whether callers would notice the age of the data. */
+    /** Returns whether the data is so stale that clients would notice it if this node became the coordinator. */
     boolean isBehind() {
         OptionalLong fresh = freshAtNanos;
         return catchingUp || (fresh.isPresent() && heardAtNanos - fresh.getAsLong() > MAX_LAG_NANOS);

@@ -11,27 +11,33 @@ public final class LogException extends RuntimeException {
         this.leadMoving = leadMoving;
     }
 
-    /** The operation did not take effect and never will. */
+    /** Creates an exception for an operation that did not take effect and never will. */
     public static LogException notDone(String reason) {
         return new LogException(true, false, reason);
     }
 
-    /** The operation did not take effect, only because the lead is moving, or has moved, to another node. */
+    /**
+     * Creates an exception for an operation that was refused only because leadership is moving, or has moved, to
+     * another node.
+     */
     public static LogException leadMoving(String reason) {
         return new LogException(true, true, reason);
     }
 
-    /** The operation may have taken effect, or may yet; a retry with the same id returns the outcome. */
+    /**
+     * Creates an exception for an operation that may have taken effect, or still may. A retry with the same id reveals
+     * the outcome.
+     */
     public static LogException unknown(String reason) {
         return new LogException(false, false, reason);
     }
 
-    /** Whether the operation certainly took no effect. If false, the outcome is unknown. */
+    /** Returns whether the operation certainly took no effect. If false, the outcome is unknown. */
     public boolean surelyNotDone() {
         return surelyNotDone;
     }
 
-    /** Whether the operation failed only because another node is, or will soon be, the coordinator. */
+    /** Returns whether the operation failed only because another node is, or will soon be, the coordinator. */
     public boolean leadMoving() {
         return leadMoving;
     }

@@ -2,29 +2,29 @@ package dev.regente.sales.log;
 
 import dev.regente.election.kernel.NodeId;
 
-/** Receives changes of a node's log and of the other nodes, on threads that must not be blocked. */
+/** Receives status changes of this node and its peers. Implementations must not block. */
 public interface NodeListener {
     /**
-     * This node begins to serve.
+     * Called when this node starts to accept requests as the coordinator.
      *
-     * @param applied the last entry in its state
+     * @param applied the last log index in its database
      */
     void servingStarted(long token, long applied);
 
-    /** This node stopped serving under this token, or never began. */
+    /** Called when this node stops serving under this token, or fails to start serving. */
     void servingEnded(long token, String reason);
 
-    /** Reports each change in whether its log lets this node lead. */
+    /** Called when the state of this node's log starts or stops preventing it from leading. */
     void eligibilityChanged(boolean eligible, String reason);
 
-    /** The connection with another node began or ended. */
+    /** Called when the connection to a peer is opened or closed. */
     void linkChanged(NodeId peer, boolean up);
 
     /**
-     * Another node reported its state.
+     * Called when a peer reports its status.
      *
-     * @param process distinguishes the node's processes; 0 if not reported
-     * @param state why it cannot lead; empty if it can
+     * @param process a random id that changes when the peer restarts; 0 if not reported
+     * @param state why the peer cannot lead; empty if it can
      */
     void peerReported(NodeId peer, long process, String state);
 }

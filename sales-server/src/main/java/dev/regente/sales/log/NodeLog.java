@@ -28,9 +28,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * The log of one node, and what nodes report to each other besides its entries: their HTTP addresses, the ends of their
- * logs, and why they cannot lead. Call in this order: {@link #attachTo}, {@link #connect}, {@link #started},
- * {@link #close}.
+ * The base class of both kinds of {@link SalesLog}. It connects the log to the election, and keeps what the nodes
+ * report to each other: their HTTP addresses, their last log indexes, and why they cannot lead. Call {@link #attachTo},
+ * {@link #connect}, {@link #started} and {@link #close} in that order.
  */
 public abstract class NodeLog implements SalesLog, AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(NodeLog.class).onAllThreads();
@@ -42,7 +42,10 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private final Map<NodeId, URI> http = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> layouts = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> logEnds = new ConcurrentHashMap<>();
-    /** Random, because nodes also recognize each other's requests by it. */
+    /**
+     * Identifies this process. It is securely random because it is also the {@link #secret} that authenticates
+     * forwarded requests.
+     */
     private final long process = new SecureRandom().nextLong();
 
     private final Map<NodeId, Long> processes = new ConcurrentHashMap<>();
@@ -60,7 +63,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     /**
      * Attaches the kernels of this log to an election that is being built.
      *
-     * @param ownHttp where this node answers requests
+     * @param ownHttp this node's advertised HTTP address
      */
     public ElectionBuilder attachTo(ElectionBuilder builder, URI ownHttp) {
         http.put(self, ownHttp);
@@ -76,7 +79,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         election = running;
     }
 
-    /** Called when the election runs. */
+    /** Called after the election has started. */
     public abstract void started();
 
     /** Called with each event of the election, on its listener thread. */
@@ -93,7 +96,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         return election;
     }
 
-    /** Who leads, as far as this node knows. */
+    /** Returns the current leadership as this node knows it. */
     Leadership leadership() {
         Election known = election;
         return known == null ? NO_LEADER : known.leadership();
@@ -105,7 +108,10 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         return known == null ? ClockComparison.of(self, Map.of(), config.clockTolerance()) : known.clocks();
     }
 
-    /** Sends an attached kernel a request that is created when its turn comes; false if the node cannot take it. */
+    /**
+     * Queues a request for an attached kernel. The supplier runs on the event loop. Returns false if the node is not
+     * running or is overloaded.
+     */
     boolean ask(Attachment<?> kernel, Supplier<Ask> request) {
         return election != null && kernel.request(request);
     }
@@ -132,20 +138,20 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
             } else if (received.message() instanceof ContactMessage.LogEnd extent) {
                 logEnds.put(from, extent.lastIndex());
             } else if (received.message() instanceof ContactMessage.OperatorCommand command) {
-                submitFor(from, command.payload());
+                submitOperatorCommand(from, command.payload());
             } else {
                 onSnapshotMessage(from, received.message());
             }
         }
     }
 
-    /** Another node has a new process; {@link #logEnd} is still what the earlier one reported. */
+    /** Called when a peer has restarted. {@link #logEnd} still returns what the peer reported before the restart. */
     void onPeerRestarted(NodeId peer) {}
 
-    /** Handles a message about a snapshot; only nodes with logs of their own send them. */
+    /** Handles a snapshot message. Only nodes with a replicated log send them. */
     void onSnapshotMessage(NodeId from, ContactMessage message) {}
 
-    private void submitFor(NodeId from, Value.Bytes payload) {
+    private void submitOperatorCommand(NodeId from, Value.Bytes payload) {
         submit(payload)
                 .whenComplete((decision, failure) -> LOG.info(
                         "a command of an operator at {}: {}",
@@ -157,12 +163,12 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
         return ask(contact, () -> new ContactAsk.Send(to, message));
     }
 
-    /** Reports the end of this log to the others, within about a second. */
+    /** Publishes this node's last log index to its peers, within about a second. */
     final boolean reportLogEnd(long lastIndex) {
         return ask(contact, () -> new ContactAsk.ReportLogEnd(lastIndex));
     }
 
-    /** Reports to the others why this node cannot lead, in words; empty if it can. */
+    /** Tells the peers why this node cannot lead. An empty text means that it can. */
     public final void reportState(String state) {
         ask(contact, () -> new ContactAsk.ReportState(state));
     }
@@ -175,7 +181,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                 .ifPresent(leader -> send(leader, new ContactMessage.OperatorCommand(payload)));
     }
 
-    /** The last reported end of another node's log. */
+    /** Returns the last log index that a peer has reported. */
     final OptionalLong logEnd(NodeId node) {
         Long end = logEnds.get(node);
         return end == null ? OptionalLong.empty() : OptionalLong.of(end);
@@ -183,16 +189,16 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
 
     // ---- status
 
-    /** The token under which this node serves; 0 if it does not. */
+    /** Returns the token under which this node serves; 0 if it does not. */
     abstract long servingToken();
 
-    /** The age of this node's data; empty if unknown. */
+    /** Returns the age of this node's data; empty if unknown. */
     abstract OptionalLong ageMillis();
 
-    /** The last index of this node's log, or of another's as far as known here. */
+    /** Returns the last index of this node's log, or of another's as far as known here. */
     abstract OptionalLong lastIndex(NodeId node);
 
-    /** Why this node cannot work as the coordinator although it runs; empty if all is well. */
+    /** Returns why this running node cannot work as the coordinator; empty if it is healthy. */
     public abstract Optional<String> trouble();
 
     @Override
@@ -224,11 +230,11 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                 members().entrySet().stream()
                         .map(each -> describe(each.getKey(), each.getValue()))
                         .toList(),
-                trouble().or(this::whyNoMember),
+                trouble().or(this::nonMemberReason),
                 clocks());
     }
 
-    private Optional<String> whyNoMember() {
+    private Optional<String> nonMemberReason() {
         return members().keySet().stream().anyMatch(member -> member.id().equals(self))
                 ? Optional.empty()
                 : Optional.of("it is no member of the cluster: add it, or stop it");

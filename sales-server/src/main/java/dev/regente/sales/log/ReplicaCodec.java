@@ -163,7 +163,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
 
         long num() {
             if (take() instanceof Value.Num num) {
-                // no number of the protocol can be negative
+                // No number of the protocol can be negative.
                 if (num.value() < 0) {
                     throw new IllegalArgumentException("a negative number");
                 }

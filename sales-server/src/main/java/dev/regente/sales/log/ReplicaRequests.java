@@ -17,11 +17,11 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Sends proposals and reads to the replica, and keeps them until they are answered. All entries that threads propose while
- * the replica is busy become one write and one message to each follower, without a delay to form a batch.
+ * Sends proposals and reads to the replica, and tracks them until they are answered. Entries proposed while the replica
+ * is busy are batched into one write and one message per follower, without any added delay.
  *
- * <p>Thread-safe. Every answer completes in bounded time, if {@link #expire} is called; it fails with a
- * {@link LogException}. The thread that completes it runs its dependent stages.
+ * <p>Thread-safe. As long as {@link #expire} is called regularly, every future completes in bounded time, or fails with
+ * a {@link LogException}. Dependent stages run on the thread that completes the future.
  *
  * @param <T> the outcome of an entry
  */
@@ -29,17 +29,22 @@ public final class ReplicaRequests<T> {
     private static final int MAX_WAITING = 10_000;
     private static final long TIMEOUT_SECONDS = 5;
 
-    /** @param isRead whether it changes nothing, whatever becomes of it */
+    /** A pending request. A failed read is always reported as not done, because it changes nothing. */
     private record Waiting<T>(CompletableFuture<T> answer, boolean isRead, long sinceNanos) {}
 
     private final Predicate<Supplier<Ask>> replica;
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, Waiting<T>> waiting = new ConcurrentHashMap<>();
     private final Queue<ReplicaAsk.Propose> proposed = new ConcurrentLinkedQueue<>();
-    /** Whether the replica was asked to take the proposals, and has not done so yet. */
-    private final AtomicBoolean takeRequested = new AtomicBoolean();
+    /** Whether a request to collect the queued proposals is already waiting on the replica's event loop. */
+    private final AtomicBoolean drainScheduled = new AtomicBoolean();
 
-    /** @param replica sends it a request that is created when its turn comes; false if the node cannot take it */
+    /**
+     * Creates an empty set of requests.
+     *
+     * @param replica queues a request for the replica's event loop; returns false if the node is not running or is
+     *     overloaded
+     */
     public ReplicaRequests(Predicate<Supplier<Ask>> replica) {
         this.replica = replica;
     }
@@ -50,16 +55,16 @@ public final class ReplicaRequests<T> {
         CompletableFuture<T> outcome = add(request, false);
         if (!outcome.isDone()) {
             proposed.add(new ReplicaAsk.Propose(request, payload));
-            if (!takeRequested.getAndSet(true) && !replica.test(this::takeProposed)) {
-                takeProposed().proposals().forEach(propose -> failUnsent(propose.request()));
+            if (!drainScheduled.getAndSet(true) && !replica.test(this::drainProposals)) {
+                drainProposals().proposals().forEach(propose -> failUnsent(propose.request()));
             }
         }
         return outcome;
     }
 
-    private ReplicaAsk.ProposeAll takeProposed() {
-        // reset before the queue is read, so that every later proposal asks again
-        takeRequested.set(false);
+    private ReplicaAsk.ProposeAll drainProposals() {
+        // Reset the flag before reading the queue, so that every later proposal asks again.
+        drainScheduled.set(false);
         List<ReplicaAsk.Propose> all = new ArrayList<>();
         for (ReplicaAsk.Propose next = proposed.poll(); next != null; next = proposed.poll()) {
             all.add(next);
@@ -67,7 +72,7 @@ public final class ReplicaRequests<T> {
         return new ReplicaAsk.ProposeAll(all);
     }
 
-    /** Lets the replica confirm that this node leads. The answer has no value. */
+    /** Asks the replica to confirm that this node still leads. The future completes with null. */
     CompletableFuture<T> confirmRead() {
         long request = numbers.incrementAndGet();
         CompletableFuture<T> answer = add(request, true);
@@ -99,10 +104,11 @@ public final class ReplicaRequests<T> {
     }
 
     /**
-     * Fails a request; does nothing if it no longer waits.
+     * Fails a request, unless it has already completed.
      *
-     * @param surelyNotDone whether this is certain even for a proposal
-     * @param notDone the failure; that of a proposal that may yet be done only has its message
+     * @param surelyNotDone whether the request is known to have had no effect
+     * @param notDone the failure to report. If a proposal may still be committed, only its message is used, with an
+     *     unknown outcome
      */
     public void fail(long request, boolean surelyNotDone, LogException notDone) {
         Waiting<T> known = waiting.remove(request);
@@ -113,7 +119,7 @@ public final class ReplicaRequests<T> {
         }
     }
 
-    /** Fails all requests; proposals may yet be done. */
+    /** Fails all pending requests. Proposals get an unknown outcome, because they may still be committed. */
     void failAll(LogException notDone) {
         waiting.keySet().forEach(request -> fail(request, false, notDone));
     }

@@ -19,10 +19,13 @@ import java.util.List;
 public final class ReplicaWiring {
     private ReplicaWiring() {}
 
-    /** Attaches a replica to the election that is started next. That must ask before it hands over the lead. */
+    /**
+     * Creates the attachment that runs a replica next to an election. The election must be built with {@code
+     * asksBeforeHandOff}.
+     */
     public static Attachment<ReplicaMessage> attachment(ReplicaKernel replica) {
         return Attachment.of("replica", replica, new ReplicaCodec())
-                .keepsAll(ReplicaLog.STORE, ReplicaKernel::startsAfresh)
+                .keepsAll(ReplicaLog.STORE, ReplicaKernel::replacesEarlierRecords)
                 .fromElection(ReplicaWiring::fromElection)
                 .toElection(ReplicaWiring::toElection)
                 .whenReturnedFromCopy(ReplicaAsk.Returned::new)
@@ -34,7 +37,7 @@ public final class ReplicaWiring {
 
                     @Override
                     public String whyNotYet(Roster next) {
-                        return replica.whyMembersStay(next);
+                        return replica.membershipChangeBlocker(next);
                     }
                 });
     }
@@ -45,7 +48,7 @@ public final class ReplicaWiring {
             case ELECTED -> List.of(new ReplicaAsk.Lead(event.term()));
             case REVOKED -> List.of(new ReplicaAsk.EndLead(event.term()));
             case HAND_OFF_WANTED -> List.of(new ReplicaAsk.PrepareHandOff(event.node()));
-            // after a hand-off that is done, the lead has ended too
+            // A completed transfer has already ended the leadership, so there is nothing to cancel.
             case HAND_OFF_ENDED -> event.reason().equals("done") ? List.of() : List.of(new ReplicaAsk.CancelHandOff());
             default -> List.of();
         };

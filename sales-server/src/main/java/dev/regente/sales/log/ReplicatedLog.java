@@ -19,7 +19,7 @@ import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaMessage;
 import dev.regente.sales.replica.ReplicaNotice;
-import dev.regente.sales.replica.ReplicaStart;
+import dev.regente.sales.replica.VotingStatus;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,11 +34,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The log that the nodes replicate, and this node's database, to which it is applied. The replica kernel runs beside
- * the election and publishes committed entries, and an {@link Applier} applies them to the database. Thread-safe.
+ * A {@link SalesLog} that is replicated on the nodes' own disks. The replica kernel runs next to the election and
+ * publishes committed entries, and an {@link Applier} applies them to this node's database. Thread-safe.
  *
- * <p>This node serves from the moment its own opening entry is applied, as its database then has everything that was
- * ever acknowledged. It stops when the replica reports the end of the lead.
+ * <p>A new coordinator starts to serve once its opening entry is applied, because its database then contains everything
+ * that was ever acknowledged. It stops when the replica reports that its leadership has ended.
  */
 public class ReplicatedLog extends NodeLog {
     private static final QueuedLog LOG = QueuedLog.of(ReplicatedLog.class).onAllThreads();
@@ -46,20 +46,20 @@ public class ReplicatedLog extends NodeLog {
     private static final long ADMISSION_RETRY_MILLIS = 20;
     private static final Duration ELIGIBILITY_INTERVAL = Duration.ofMillis(250);
     private static final Duration ELIGIBILITY_TIMEOUT = Duration.ofSeconds(5);
-    /** The approximate memory of an entry besides its payload. */
+    /** The approximate memory that an entry uses in addition to its payload. */
     private static final int ENTRY_BYTES = 100;
-    /** Log entries kept for nodes that receive a snapshot may take 1/4 of the heap. */
-    private static final int KEPT_PART_OF_MEMORY = 4;
-    /** The largest backlog of a node that may take over the lead: some thousand sales, applied within a moment. */
+    /** Log entries kept for nodes that download a snapshot may use up to a quarter of the heap. */
+    private static final int KEPT_HEAP_DIVISOR = 4;
+    /** The largest backlog of unapplied entries with which a node may take over leadership: a few thousand sales. */
     private static final long MAX_BACKLOG_BYTES = 1024 * 1024;
-    /** The replica's reasons for refusals that mean that the lead is moving, or has moved, to another node. */
+    /** The replica's reasons for refusals that mean that leadership is moving, or has moved, to another node. */
     private static final Set<String> LEAD_MOVING = Set.of("not-serving", "handing-off", "lead-ended");
 
     /**
-     * When the log is compacted.
+     * The replica's configuration, and when the log is compacted.
      *
-     * @param compactAfterBytes after this many new bytes of entries
-     * @param compactAfterEntries or after this many new entries
+     * @param compactAfterBytes compact after this many bytes of new entries
+     * @param compactAfterEntries compact after this many new entries, if that comes first
      */
     public record Settings(ReplicaConfig replica, long compactAfterBytes, long compactAfterEntries) {
         /** The defaults for a local network, with a journal of a few tens of megabytes. */
@@ -79,7 +79,7 @@ public class ReplicatedLog extends NodeLog {
     private final long indexAtStart;
     private final ScheduledExecutorService scheduler;
 
-    /** That the other nodes lack entries of this one, in words; empty if they do not. */
+    /** The message to report if this node has entries that the other nodes lack; otherwise empty. */
     private volatile Optional<String> contradiction = Optional.empty();
 
     /** Bytes of entries committed since this process began. */
@@ -92,13 +92,16 @@ public class ReplicatedLog extends NodeLog {
     /** The token under which this node serves; 0 if it does not. */
     private volatile long token;
 
-    /** The highest token whose lead has ended. A late notice that this node serves must not bring it back. */
+    /**
+     * The highest token whose leadership has ended. It keeps a delayed {@code Serving} notice from reviving that
+     * leadership.
+     */
     private long endedToken;
 
     /**
      * Creates a log that does not run yet.
      *
-     * @param directory where snapshots lie during a transfer
+     * @param directory where snapshot files are stored during a transfer
      * @param knownDisk whether this disk took part in an election before
      * @param onFailure called with the reason when the log or the database can accept no more entries
      */
@@ -125,7 +128,7 @@ public class ReplicatedLog extends NodeLog {
                         settings.replica(),
                         database.applied(),
                         database.installed(),
-                        knownDisk ? ReplicaStart.LEARNS : ReplicaStart.WAITS))
+                        knownDisk ? VotingStatus.LEARNS : VotingStatus.WAITS))
                 .tap(this::handleOnEventLoop)
                 .listener(this::onReplica);
         this.requests = new ReplicaRequests<>(request -> ask(replica, request));
@@ -133,12 +136,13 @@ public class ReplicatedLog extends NodeLog {
                 database,
                 directory,
                 self.toString(),
-                Runtime.getRuntime().maxMemory() / KEPT_PART_OF_MEMORY,
+                Runtime.getRuntime().maxMemory() / KEPT_HEAP_DIVISOR,
                 () -> committedBytes,
                 node -> logEnd(node).orElse(0),
                 this::send,
                 this::installSnapshot);
-        this.scheduler = Executors.newSingleThreadScheduledExecutor(Threads.daemons("regente-" + self + "-looking"));
+        this.scheduler =
+                Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("regente-" + self + "-looking"));
         this.applier = new Applier(
                 "regente-" + self + "-applier", database, this::onApplied, this::onDatabaseLocked, onFailure);
     }
@@ -162,9 +166,9 @@ public class ReplicatedLog extends NodeLog {
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
     public void started() {
         scheduler.scheduleWithFixedDelay(
-                Threads.repeatable(this::checkRequests), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                Threads.guarded(this::checkRequests), CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         if (!knownDisk) {
-            scheduler.execute(Threads.repeatable(this::admit));
+            scheduler.execute(Threads.guarded(this::pollForAdmission));
         }
     }
 
@@ -179,10 +183,11 @@ public class ReplicatedLog extends NodeLog {
 
     /** Waits until the election has admitted this node, then admits the replica on a new disk. */
     @SuppressWarnings("FutureReturnValueIgnored") // the task ends with the executor
-    private void admit() {
+    private void pollForAdmission() {
         if (mayBeUnadmitted(election().explain())) {
             try {
-                scheduler.schedule(Threads.repeatable(this::admit), ADMISSION_RETRY_MILLIS, TimeUnit.MILLISECONDS);
+                scheduler.schedule(
+                        Threads.guarded(this::pollForAdmission), ADMISSION_RETRY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
                 LOG.debug("the log was closed before the election admitted this node");
             }
@@ -192,8 +197,8 @@ public class ReplicatedLog extends NodeLog {
     }
 
     /**
-     * Whether the election has not admitted this node, or may not have: while it is delayed or cannot write, it does
-     * not say. A new disk that takes part too early loses sales.
+     * Returns whether the election may not have admitted this node yet. An election that is stalled or halted cannot
+     * tell, and counts as not having admitted it, because a new disk that votes too early can lose sales.
      */
     static boolean mayBeUnadmitted(Explanation state) {
         return state.key().equals(Explanation.DOES_NOT_ANSWER)
@@ -235,7 +240,10 @@ public class ReplicatedLog extends NodeLog {
         return contradiction.or(applier::trouble);
     }
 
-    /** Whether this node may take over the lead: not until its database, slower than the log, has caught up. */
+    /**
+     * Returns whether this node may take over leadership. Its database, which trails the log, must have caught up
+     * first.
+     */
     private Eligibility eligibility() {
         return trouble()
                 .map(Eligibility::mustNotLead)
@@ -245,11 +253,12 @@ public class ReplicatedLog extends NodeLog {
     }
 
     /**
-     * Whether this node's database is so far behind the coordinator's log that callers would notice if this node took
-     * over the lead. False without another coordinator, as some node has to lead.
+     * Returns whether this node's database is so far behind the coordinator's log that callers would notice if this
+     * node took over leadership. False without another coordinator, as some node has to lead.
      */
     boolean lagsBehind() {
-        // the election may lose contact with the coordinator for a moment, which does not bring this node up to date
+        // The node may briefly lose sight of the coordinator while catching up, so that check does not depend on a
+        // leader.
         boolean hasOtherLeader =
                 leadership().leader().filter(leader -> !leader.equals(self)).isPresent();
         return freshness.isCatchingUp()
@@ -259,8 +268,8 @@ public class ReplicatedLog extends NodeLog {
     // ---- notices of the replica
 
     /**
-     * Handles a notice on the election's event loop if it is only passed on to another thread, so that a sale wakes as
-     * few threads as possible. Returns false for all others, which go to {@link #onReplica}.
+     * Handles frequent, non-blocking notices directly on the election's event loop, so that a sale wakes as few threads
+     * as possible. Returns false for other notices, which reach {@link #onReplica} on the listener thread.
      */
     private boolean handleOnEventLoop(Notice notice) {
         boolean passedOn = notice instanceof ReplicaNotice.Committed
@@ -281,10 +290,10 @@ public class ReplicatedLog extends NodeLog {
                     committed.ownRequest());
             compactIfDue(committed);
         } else if (notice instanceof ReplicaNotice.ReadConfirmed read) {
-            // all entries up to its index were published before it, so they are applied before it
+            // All entries up to the read's index are already queued, so they are applied before the read completes.
             applier.runInOrder(() -> requests.complete(read.request(), null));
         } else if (notice instanceof ReplicaNotice.RequestRefused refused) {
-            refused(refused);
+            onRefused(refused);
         } else if (notice instanceof ReplicaNotice.Serving serving) {
             applier.runInOrder(() -> startServing(serving.token()));
         } else if (notice instanceof ReplicaNotice.NotServing ended) {
@@ -298,7 +307,7 @@ public class ReplicatedLog extends NodeLog {
                         "its disk refused a write to the log; make room or fix the disk, then start the node again");
             }
         } else if (notice instanceof ReplicaNotice.Contradicted contradicted) {
-            contradicted(contradicted);
+            reportConflict(contradicted);
         } else if (notice instanceof ReplicaNotice.LeaderHeard heard) {
             lastIndex = Math.max(heard.last(), database.applied());
             freshness.onLeaderHeard(heard, database.applied());
@@ -306,7 +315,7 @@ public class ReplicatedLog extends NodeLog {
     }
 
     /** Tells the operator that only this node has some acknowledged entries, and how to keep them. */
-    private void contradicted(ReplicaNotice.Contradicted notice) {
+    private void reportConflict(ReplicaNotice.Contradicted notice) {
         contradiction = Optional.of("it has acknowledged entries, up to entry " + notice.last()
                 + ", that the other nodes lack: back this node up first");
         LOG.error(
@@ -321,7 +330,7 @@ public class ReplicatedLog extends NodeLog {
                 directory);
     }
 
-    /** Tells the operator what only this node has, when the election has found that its disk is stale. */
+    /** Also logs recovery instructions when the election finds that this node's disk is stale. */
     @Override
     public void onElection(ElectionEvent event) {
         super.onElection(event);
@@ -344,14 +353,14 @@ public class ReplicatedLog extends NodeLog {
                 directory);
     }
 
-    private void refused(ReplicaNotice.RequestRefused refused) {
+    private void onRefused(ReplicaNotice.RequestRefused refused) {
         String reason = refused.reason().replace('-', ' ');
         LogException notDone =
                 LEAD_MOVING.contains(refused.reason()) ? LogException.leadMoving(reason) : LogException.notDone(reason);
         requests.fail(refused.request(), refused.surelyNotDone(), notDone);
     }
 
-    /** Starts to serve under this token, unless its lead has ended. Runs on the applier's thread. */
+    /** Starts to serve under this token, unless leadership has ended. Runs on the applier's thread. */
     private void startServing(long newToken) {
         synchronized (this) {
             if (newToken <= endedToken) {
@@ -378,7 +387,9 @@ public class ReplicatedLog extends NodeLog {
         outcome.decision().ifPresent(decision -> requests.complete(request, decision));
     }
 
-    /** Fails all waiting requests: the log has the proposals, and another node can return their outcomes. */
+    /**
+     * Fails all pending requests. Their proposals are in the log, so clients can get the outcomes from another node.
+     */
     private void onDatabaseLocked(String reason) {
         requests.failAll(LogException.leadMoving(reason));
     }
@@ -394,7 +405,7 @@ public class ReplicatedLog extends NodeLog {
                 || entriesSinceCompaction >= settings.compactAfterEntries()) {
             bytesAtCompaction = committedBytes;
             entriesSinceCompaction = 0;
-            // queued, so that the database has applied all entries so far by then
+            // This is queued behind the committed entries, so that the database has applied them first.
             applier.runInOrder(() -> snapshots.makeDurable(upTo -> ask(replica, () -> new ReplicaAsk.Compact(upTo))));
         }
     }

@@ -5,16 +5,17 @@ import dev.regente.sales.domain.Decision;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The log as the HTTP server uses it. Thread-safe and non-blocking. Stages complete within a bounded time, fail only
- * with {@link LogException}, and complete on a thread that must not be blocked: continue on an executor of your own.
+ * The ordered log of commands, as the HTTP server sees it. Thread-safe and non-blocking. The returned stages complete
+ * within a bounded time and fail only with {@link LogException}. They complete on a thread that must not be blocked, so
+ * continue on your own executor.
  */
 public interface SalesLog {
 
-    /** The largest payload. */
+    /** The maximum size of an encoded command. */
     int MAX_PAYLOAD_BYTES = 128 * 1024;
 
     /**
-     * Appends a command, and completes once it is committed and decided on this node. A read after {@link #confirmRead}
+     * Appends a command, and completes once it is committed and applied on this node. A read after {@link #confirmRead}
      * sees its effects.
      *
      * @param payload an encoded command
@@ -24,13 +25,16 @@ public interface SalesLog {
     /** Completes once this node's database has everything that any node acknowledged before this call. */
     CompletionStage<?> confirmRead();
 
-    /** Whether this node is the coordinator and accepts requests, as in {@link #status}. */
+    /** Returns whether this node is the coordinator and accepts requests, as in {@link #status}. */
     boolean serving();
 
-    /** A random number that only the nodes of this cluster know, to recognize each other's requests. Never log it. */
+    /**
+     * Returns a random number that only the nodes of this cluster know, to recognize each other's requests. Never log
+     * it.
+     */
     long secret();
 
-    /** Whether this is the {@link #secret} of another node. */
+    /** Returns whether this is the {@link #secret} of another node. */
     boolean isSecretOfNode(long secret);
 
     /** Returns the cluster as this node sees it now. */

@@ -29,7 +29,7 @@ public final class SharedLog extends NodeLog {
     private static final int MAX_PER_TRANSACTION = 256;
     private static final long POLL_MILLIS = 200;
 
-    /** After this many refusals, the newer token in the database is taken to be from before the cluster was reset. */
+    /** After this many refusals, the database's higher token is assumed to date from before a reset of the cluster. */
     private static final int MAX_REFUSALS = 5;
 
     private record Waiting(Value.Bytes payload, CompletableFuture<Decision> answer) {}
@@ -60,7 +60,7 @@ public final class SharedLog extends NodeLog {
         writer.start();
     }
 
-    /** Starts to check whether this node reaches the database, and can lead. */
+    /** Starts the periodic health check of the database. */
     @Override
     public void started() {
         DatabaseWatch started = new DatabaseWatch(self, database::trouble, database::abortWrite, election());
@@ -91,7 +91,7 @@ public final class SharedLog extends NodeLog {
         return answer;
     }
 
-    /** Every read of the shared database shows what was committed before it. */
+    /** Completes at once, because every read of the shared database sees all earlier commits. */
     @Override
     public CompletionStage<?> confirmRead() {
         return CompletableFuture.completedFuture(null);
@@ -113,7 +113,7 @@ public final class SharedLog extends NodeLog {
         return watch.map(DatabaseWatch::ageMillis).orElse(OptionalLong.of(0));
     }
 
-    /** All nodes have the same last index. */
+    /** Returns the database's last index, which is the same for all nodes. */
     @Override
     OptionalLong lastIndex(NodeId node) {
         return OptionalLong.of(database.applied());
@@ -160,7 +160,7 @@ public final class SharedLog extends NodeLog {
             }
             refusals = e.stale() ? refusals + 1 : 0;
             if (refusals >= MAX_REFUSALS) {
-                // nodes whose data was reset count tokens from 1 again, but the database has their old, higher ones
+                // After a reset the nodes count tokens from 1 again, but the database still has the old, higher token.
                 refusals = 0;
                 election().control().request(new ElectionRequest.TermFloor(e.newerToken()));
             }

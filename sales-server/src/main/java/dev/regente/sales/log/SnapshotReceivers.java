@@ -10,13 +10,15 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The nodes that receive a snapshot of this node's state, and how far the log may be truncated meanwhile. A snapshot is
- * useful only while the log still has the entries after it. If copying took longer than the log reaches back, each
- * snapshot would be too old on arrival, and under steady load no new node could ever join. So the log keeps these
- * entries until the receivers follow it again, within a limit, as it is in memory. For one thread.
+ * Tracks the nodes that are downloading a snapshot, and limits log compaction for their sake. A snapshot is useful only
+ * while the log still has the entries that follow it. Under steady load those could be compacted before a slow download
+ * ends, and a new node could never join. So the log keeps them until the receiver has caught up, within a memory limit.
+ * Not thread-safe.
  */
 final class SnapshotReceivers {
-    /** After this silence a receiver is dropped. Writing some gigabytes to a slow disk, in silence, takes less. */
+    /**
+     * A receiver that shows no progress for this long is forgotten. Writing a few gigabytes to a slow disk takes less.
+     */
     static final long SILENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
     private static final QueuedLog LOG = QueuedLog.of(SnapshotReceivers.class).onAllThreads();
@@ -25,29 +27,32 @@ final class SnapshotReceivers {
         private long needsAfter;
         private long logEnd;
         private long heardNanos;
-        /** Whether this receiver has reached the end of the log, and so is a follower like any other. */
+        /** Whether this receiver has reached the end of the log, and is an ordinary follower again. */
         private boolean caughtUp;
     }
 
     private final long maxBytes;
-    private final LongSupplier grown;
+    private final LongSupplier appendedBytes;
     private final ToLongFunction<NodeId> logEnds;
     private final Runnable onGivenUp;
     private final Map<NodeId, Receiver> receivers = new TreeMap<>();
-    /** Bytes by which the log had grown, by applied index; as far back as needed. */
+    /**
+     * The total bytes appended to the log by the time each index was applied. Indexes that no receiver needs are
+     * removed.
+     */
     private final TreeMap<Long, Long> growthByIndex = new TreeMap<>(Map.of(0L, 0L));
 
     /**
      * Creates an empty set of receivers.
      *
-     * @param maxBytes how much of the log is kept for receivers
-     * @param grown bytes by which the log has grown since this process began
-     * @param logEnds the last index that a node has reported
-     * @param onGivenUp called when the log no longer waits for a receiver, so that the present snapshot is useless
+     * @param maxBytes the maximum size of the entries kept for receivers
+     * @param appendedBytes returns the bytes appended to the log since this process started
+     * @param logEnds returns the last index that a node has reported
+     * @param onGivenUp called when a receiver exceeds the limit, which makes the current snapshot useless
      */
-    SnapshotReceivers(long maxBytes, LongSupplier grown, ToLongFunction<NodeId> logEnds, Runnable onGivenUp) {
+    SnapshotReceivers(long maxBytes, LongSupplier appendedBytes, ToLongFunction<NodeId> logEnds, Runnable onGivenUp) {
         this.maxBytes = maxBytes;
-        this.grown = grown;
+        this.appendedBytes = appendedBytes;
         this.logEnds = logEnds;
         this.onGivenUp = onGivenUp;
     }
@@ -56,7 +61,7 @@ final class SnapshotReceivers {
     void add(NodeId node, long end, long nowNanos) {
         Receiver receiver = receivers.computeIfAbsent(node, key -> new Receiver());
         receiver.needsAfter = end;
-        // perhaps reported from a disk that is lost: only later reports show how far the snapshot has brought this node
+        // This index may have been reported from a disk that is now lost, so only a higher report counts as progress.
         receiver.logEnd = logEnds.applyAsLong(node);
         receiver.heardNanos = nowNanos;
         receiver.caughtUp = false;
@@ -67,17 +72,18 @@ final class SnapshotReceivers {
     }
 
     void recordGrowth(long applied) {
-        growthByIndex.putIfAbsent(applied, grown.getAsLong());
+        growthByIndex.putIfAbsent(applied, appendedBytes.getAsLong());
     }
 
     /**
-     * Returns the index up to which the log may be truncated.
+     * Records the log's growth, forgets receivers that are done or too slow, and returns the index up to which the log
+     * may be compacted.
      *
-     * @param applied how far it could be truncated without receivers
-     * @return 0 if the log should not be truncated now: a compaction rewrites what it keeps, which must be no more than
-     *     was added since the last call
+     * @param applied the index up to which the log could be compacted without receivers
+     * @return 0 if the log should not be compacted now. A compaction rewrites the entries that it keeps, so it is
+     *     skipped if it would keep more than was appended since the last call
      */
-    long truncatableIndex(long applied, long nowNanos) {
+    long updateCompactionLimit(long applied, long nowNanos) {
         long before = growthByIndex.lastKey();
         recordGrowth(applied);
         long upTo = applied;
@@ -93,7 +99,7 @@ final class SnapshotReceivers {
                 receiver.heardNanos = nowNanos;
                 receiver.caughtUp = end >= before;
             }
-            long kept = grown.getAsLong() - grownAt(receiver.needsAfter);
+            long kept = appendedBytes.getAsLong() - appendedBytesAt(receiver.needsAfter);
             if ((unchanged && receiver.caughtUp) || nowNanos - receiver.heardNanos > SILENCE_NANOS) {
                 all.remove();
             } else if (kept > maxBytes) {
@@ -116,7 +122,7 @@ final class SnapshotReceivers {
         return upTo < before ? 0 : upTo;
     }
 
-    private long grownAt(long index) {
+    private long appendedBytesAt(long index) {
         Map.Entry<Long, Long> entry = growthByIndex.floorEntry(index);
         return (entry == null ? growthByIndex.firstEntry() : entry).getValue();
     }

@@ -24,16 +24,17 @@ import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Transfers snapshots of the state between nodes: sends them to nodes that lack entries which the log no longer has,
- * and fetches one when this node lacks such entries. File work is done on a thread of its own, one part at a time, so
- * that neither the log nor other nodes wait; a lost part is requested again. The files lie beside the database and are
- * deleted after use.
+ * Transfers database snapshots between nodes. A node needs a snapshot when the entries that it lacks have been
+ * compacted. Files are read and written on a dedicated thread, one part at a time, so that neither the log nor other
+ * nodes wait. A lost part is requested again. The files are stored next to the database and deleted after use.
  */
 final class SnapshotTransfer implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(SnapshotTransfer.class).onAllThreads();
     private static final int PART_BYTES = 256 * 1024;
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The most waiting tasks. Further ones are dropped, because the requests for them are repeated. */
+    /**
+     * The maximum number of queued tasks. Further tasks are dropped, which is safe because peers repeat their requests.
+     */
     private static final int MAX_QUEUED = 64;
 
     private final SalesDatabase database;
@@ -49,10 +50,10 @@ final class SnapshotTransfer implements AutoCloseable {
             0,
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
-            Threads.daemons("copies"),
+            Threads.daemonFactory("copies"),
             new ThreadPoolExecutor.DiscardPolicy());
 
-    /** The log position of the snapshot for others; empty if there is none. */
+    /** The log position of the snapshot that this node offers to its peers; empty if there is none. */
     private Optional<Position> outgoing = Optional.empty();
 
     private NodeId source;
@@ -65,19 +66,19 @@ final class SnapshotTransfer implements AutoCloseable {
     /**
      * Creates a transfer for this database.
      *
-     * @param keptBytes how much of the log is kept for nodes that receive a snapshot
-     * @param grown bytes by which the log has grown since this process began
-     * @param logEnds the last index that a node has reported
+     * @param keptBytes the maximum size of the entries kept for nodes that download a snapshot
+     * @param appendedBytes returns the bytes appended to the log since this process started
+     * @param logEnds returns the last index that a node has reported
      * @param sender sends to another node; messages may be lost
-     * @param onComplete called on this class's thread with an adopted and durable snapshot; call {@link #finish}
-     *     afterwards
+     * @param onComplete called on the transfer thread when a snapshot is downloaded and durable; the receiver must call
+     *     {@link #finish} afterwards
      */
     SnapshotTransfer(
             SalesDatabase database,
             Path directory,
             String self,
             long keptBytes,
-            LongSupplier grown,
+            LongSupplier appendedBytes,
             ToLongFunction<NodeId> logEnds,
             BiConsumer<NodeId, ContactMessage> sender,
             Consumer<Path> onComplete) {
@@ -87,7 +88,7 @@ final class SnapshotTransfer implements AutoCloseable {
         this.self = self;
         this.sender = sender;
         this.onComplete = onComplete;
-        this.receivers = new SnapshotReceivers(keptBytes, grown, logEnds, () -> outgoing = Optional.empty());
+        this.receivers = new SnapshotReceivers(keptBytes, appendedBytes, logEnds, () -> outgoing = Optional.empty());
         delete(outgoingFile);
         delete(incomingFile);
     }
@@ -95,18 +96,18 @@ final class SnapshotTransfer implements AutoCloseable {
     /** Runs a task that may be lost, unless too many are waiting. */
     private void executeOrDrop(Runnable task) {
         if (executor.getQueue().size() < MAX_QUEUED) {
-            executor.execute(Threads.repeatable(task));
+            executor.execute(Threads.guarded(task));
         }
     }
 
     /**
-     * Makes the state durable in the background, then passes on the index up to which the log may be truncated. Passes
-     * on nothing while a node that receives a snapshot needs much of the log.
+     * Syncs the database to disk in the background, then calls back with the index up to which the log may be
+     * compacted. Does not call back while a node that downloads a snapshot still needs much of the log.
      */
     void makeDurable(LongConsumer onTruncatable) {
         executeOrDrop(() -> {
             try {
-                long upTo = receivers.truncatableIndex(database.makeDurable(), System.nanoTime());
+                long upTo = receivers.updateCompactionLimit(database.makeDurable(), System.nanoTime());
                 if (upTo > 0) {
                     onTruncatable.accept(upTo);
                 }
@@ -168,7 +169,7 @@ final class SnapshotTransfer implements AutoCloseable {
     private void store(ContactMessage.SnapshotPart part) {
         boolean last = part.offset() + part.bytes().length() >= part.total();
         try {
-            // made durable when the snapshot is complete
+            // The file is synced to disk only once, when the snapshot is complete.
             Files.write(incomingFile, part.bytes().toArray(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             incomingBytes += part.bytes().length();
         } catch (IOException e) {
@@ -191,9 +192,9 @@ final class SnapshotTransfer implements AutoCloseable {
         }
     }
 
-    /** Deletes the completed snapshot, which is in use or was not needed. */
+    /** Deletes the downloaded snapshot after it was installed or turned out to be unnecessary. */
     void finish() {
-        executor.execute(Threads.repeatable(this::reset));
+        executor.execute(Threads.guarded(this::reset));
     }
 
     private void reset() {
@@ -227,7 +228,7 @@ final class SnapshotTransfer implements AutoCloseable {
                 return;
             }
             delete(outgoingFile);
-            // before the snapshot is made, which takes time too
+            // Register the receiver first, so that the log is not compacted while the snapshot is being written.
             receivers.add(to, database.applied(), System.nanoTime());
             long startNanos = System.nanoTime();
             outgoing = Optional.of(database.copyTo(outgoingFile));
@@ -251,7 +252,7 @@ final class SnapshotTransfer implements AutoCloseable {
                     to,
                     new ContactMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
             if (offset + bytes.capacity() >= total) {
-                // kept in case the last part was lost; the next snapshot replaces it
+                // The file is kept in case the last part is lost. The next snapshot replaces it.
                 LOG.info("gave {} a copy of {} bytes", to, total);
             }
         }

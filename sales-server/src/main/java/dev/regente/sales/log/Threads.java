@@ -4,15 +4,17 @@ import dev.regente.election.observe.QueuedLog;
 import java.util.concurrent.ThreadFactory;
 
 /**
- * Creates the threads of the server. They are daemons, which do not keep the program alive, and none ends unnoticed: a
- * failure reaches the handler for uncaught exceptions, with which {@code regente server} ends its process.
+ * Creates the server's background threads. They are daemon threads, so they do not keep the JVM alive. No failure goes
+ * unnoticed: it reaches the uncaught exception handler, where {@code regente server} exits the process.
  */
 public final class Threads {
     private static final QueuedLog LOG = QueuedLog.of(Threads.class).onAllThreads();
 
     private Threads() {}
 
-    /** Returns a thread without which the server cannot work, not started yet. An exception that ends it is an error. */
+    /**
+     * Creates an unstarted thread that the server cannot work without. An exception in it is rethrown as a fatal error.
+     */
     public static Thread daemon(String name, Runnable work) {
         return newThread(name, () -> {
             try {
@@ -24,7 +26,7 @@ public final class Threads {
     }
 
     /** Returns a factory of daemon threads, for an executor. */
-    public static ThreadFactory daemons(String name) {
+    public static ThreadFactory daemonFactory(String name) {
         return work -> newThread(name, work);
     }
 
@@ -35,10 +37,10 @@ public final class Threads {
     }
 
     /**
-     * Returns a task that an executor can repeat. An executor never again calls one that has thrown something, and tells
-     * nobody: so an exception is logged, and an error is passed to the handler for uncaught exceptions.
+     * Wraps a task for periodic execution. An executor silently cancels a periodic task that throws, so the wrapper
+     * logs exceptions and passes errors to the uncaught exception handler.
      */
-    public static Runnable repeatable(Runnable task) {
+    public static Runnable guarded(Runnable task) {
         return () -> {
             try {
                 task.run();

@@ -1,6 +1,6 @@
 /**
- * The order of the commands, which is the same for all nodes: {@link dev.regente.sales.log.ReplicatedLog} keeps it on
- * the disks of the nodes, {@link dev.regente.sales.log.SharedLog} in a shared database. The HTTP server uses either as
- * a {@link dev.regente.sales.log.SalesLog}.
+ * Puts commands into one order for all nodes. {@link dev.regente.sales.log.ReplicatedLog} keeps that order on the
+ * nodes' own disks, and {@link dev.regente.sales.log.SharedLog} keeps it in a shared database. The HTTP server uses
+ * either through {@link dev.regente.sales.log.SalesLog}.
  */
 package dev.regente.sales.log;

@@ -7,8 +7,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Gives a new coordinator the best log. It collects durable promises, and copies entries in ascending order from the
- * best promised log, until its own is at least as good as every position of a majority that promised.
+ * Brings a newly elected coordinator's log up to date before it serves. The coordinator asks every voter to promise
+ * that it will follow no older term, and each durable promise reports where that voter's log ends. The coordinator then
+ * copies entries from the most up-to-date of these logs, until its own is at least as up to date as those of a
+ * majority. This is the first phase of Paxos.
  */
 final class Adoption {
     private static final String ASK = "ask";
@@ -21,12 +23,12 @@ final class Adoption {
 
     private long term;
     private final TreeMap<NodeId, Position> promises = new TreeMap<>();
-    /** The node to copy from, or null; then the position to reach, and the one after which entries are requested. */
+    /** The node that entries are being copied from; null if no copy is in progress. */
     private NodeId source;
 
     private Position upTo = Position.START;
     private Position after = Position.START;
-    /** How often the wait for a source has doubled. On a narrow link a full answer takes longer than the first wait. */
+    /** How often the fetch timeout has doubled. On a slow link a full reply takes longer than the initial timeout. */
     private int doublings;
 
     Adoption(ReplicaState state) {
@@ -34,19 +36,19 @@ final class Adoption {
         this.log = state.log;
     }
 
-    /** Requests promises. They count once the own promise is durable too. */
+    /** Requests promises for a term. They count only after this node's own promise is durable. */
     void begin(long newTerm) {
         term = newTerm;
         promises.clear();
         source = null;
-        askForPromises();
+        requestPromises();
     }
 
     /** Drops the promise of a node with a new disk, as the old disk's promise is lost. */
     void onNewDisk(NodeId id) {
         promises.remove(id);
         if (id.equals(source)) {
-            sourceFailed("new-disk");
+            discardFailedSource("new-disk");
         }
     }
 
@@ -61,7 +63,7 @@ final class Adoption {
         state.host.stopTimer(FETCH);
     }
 
-    private void askForPromises() {
+    private void requestPromises() {
         for (NodeId other : state.others) {
             if (!promises.containsKey(other)) {
                 state.host.send(other, new ReplicaMessage.Promise(term));
@@ -70,7 +72,10 @@ final class Adoption {
         state.startTimer(ASK, state.config.timing().beat());
     }
 
-    /** Whether the own log is at least as good as every position of a majority that promised, including this node. */
+    /**
+     * Returns whether this node's log is at least as up to date as the logs of a majority that promised, itself
+     * included.
+     */
     boolean isDone() {
         if (!log.promiseDurable()) {
             return false;
@@ -89,7 +94,9 @@ final class Adoption {
                 : Comparator.comparingLong(Position::index);
     }
 
-    /** Chooses a node to copy from, if a majority has promised, no copying runs, and adoption is not done. */
+    /**
+     * Starts to copy from the most up-to-date voter, if a majority has promised and this node's log is still behind.
+     */
     void advance() {
         boolean majority = log.promiseDurable() && promises.size() + 1 >= state.roster.quorum();
         if (!majority || source != null || isDone()) {
@@ -113,33 +120,34 @@ final class Adoption {
         state.startTimer(FETCH, state.config.timing().fetch() << doublings);
     }
 
-    // ---- on answers
+    // ---- replies
 
     void onAnswer(NodeId from, ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Promised promised) {
-            promised(from, promised.position());
+            onPromised(from, promised.position());
         } else if (message instanceof ReplicaMessage.Fetched fetched) {
             if (isAwaited(from, fetched.after(), "fetched")) {
-                fetched(fetched);
+                onFetched(fetched);
             }
         } else if (message instanceof ReplicaMessage.FetchMismatch mismatch) {
             if (isAwaited(from, mismatch.after(), "fetch-mismatch")) {
-                mismatch(mismatch);
+                onMismatch(mismatch);
             }
         } else if (message instanceof ReplicaMessage.FetchRefused) {
             if (isAwaited(from, after, "fetch-refused")) {
-                sourceFailed("promised-another");
+                discardFailedSource("promised-another");
             }
         } else if (message instanceof ReplicaMessage.FetchCompacted compacted) {
             if (isAwaited(from, after, "fetch-compacted")) {
-                // the source no longer has these entries: a snapshot replaces them, if it arrives before the lead ends
+                // The source has compacted these entries. A snapshot replaces them, if it arrives before the leadership
+                // ends.
                 state.host.publish(new ReplicaNotice.SnapshotNeeded(from, compacted.base()));
                 state.startTimer(FETCH, state.config.timing().fetch());
             }
         }
     }
 
-    private void promised(NodeId from, Position position) {
+    private void onPromised(NodeId from, Position position) {
         if (promises.put(from, position) == null) {
             int count = promises.size() + 1;
             state.explain("promise-counted", "from", from, "term", term, "position", position, "promises", count);
@@ -155,12 +163,12 @@ final class Adoption {
         return awaited;
     }
 
-    private void fetched(ReplicaMessage.Fetched m) {
+    private void onFetched(ReplicaMessage.Fetched m) {
         if (m.entries().isEmpty()) {
-            sourceFailed("nothing-sent");
+            discardFailedSource("nothing-sent");
             return;
         }
-        if (state.contradicts(source, after, m.entries())) {
+        if (state.detectConflict(source, after, m.entries())) {
             return;
         }
         log.store(after.index(), m.entries(), state.commit(), true, state.host);
@@ -172,24 +180,24 @@ final class Adoption {
         }
     }
 
-    private void mismatch(ReplicaMessage.FetchMismatch m) {
+    private void onMismatch(ReplicaMessage.FetchMismatch m) {
         Position common = log.lastAtMost(m.hint().index(), m.hint().term());
         if (common.index() >= after.index()) {
-            sourceFailed("no-earlier-entry");
+            discardFailedSource("no-earlier-entry");
         } else {
             fetchAfter(common);
         }
     }
 
-    /** Continues with a better own log, after copying entries or installing a snapshot. */
+    /** Checks again what is missing, after this node has copied entries or installed a snapshot. */
     void resume() {
         source = null;
         state.host.stopTimer(FETCH);
         advance();
     }
 
-    /** Removes the promise of a failed source, which is then asked again. */
-    private void sourceFailed(String reason) {
+    /** Discards the promise of a source that failed. That node is asked for a new promise later. */
+    private void discardFailedSource(String reason) {
         state.explain("source-failed", "source", source, "term", term, "reason", reason);
         if (state.enforces(ReplicaRule.FAILED_SOURCE_LEAVES)) {
             promises.remove(source);
@@ -201,10 +209,10 @@ final class Adoption {
 
     boolean onTimer(String timer) {
         switch (timer) {
-            case ASK -> askForPromises();
+            case ASK -> requestPromises();
             case FETCH -> {
                 doublings = state.config.fixedResend() ? 0 : Math.min(doublings + 1, MAX_DOUBLINGS);
-                sourceFailed("silent");
+                discardFailedSource("silent");
             }
             default -> {
                 return false;
@@ -219,7 +227,7 @@ final class Adoption {
         source = fields.node("source", source);
         upTo = fields.value("upTo", upTo, Position::toValue, Position::of);
         after = fields.value("after", after, Position::toValue, Position::of);
-        // saved only if set, so that recorded runs keep their fingerprints
+        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         doublings = fields.optional("doublings", doublings > 0) ? fields.integer("doublings", doublings) : 0;
     }
 }

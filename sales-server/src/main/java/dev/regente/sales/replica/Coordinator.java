@@ -7,17 +7,20 @@ import dev.regente.election.kernel.Value;
 import java.util.ArrayDeque;
 import java.util.List;
 
-/** The coordinator's role of a replica, from the token to the last entry of its term. */
+/**
+ * The coordinator (leader) role of a replica. When the election grants a token, the coordinator brings its log up to
+ * date, commits an empty opening entry, and then accepts proposals and reads until its term ends.
+ */
 final class Coordinator {
 
     enum Phase {
-        /** Does not lead. */
+        /** This node is not the coordinator. */
         IDLE,
-        /** Collects promises, including its own, and copies the best log. */
+        /** This node collects promises and copies missing entries; see {@link Adoption}. */
         ADOPTING,
-        /** Replicates its opening entry. */
+        /** This node replicates the opening entry of its term. */
         OPENING,
-        /** Accepts proposals. */
+        /** This node accepts proposals and reads. */
         SERVING
     }
 
@@ -70,15 +73,15 @@ final class Coordinator {
         return phase == Phase.OPENING || phase == Phase.SERVING;
     }
 
-    /** The term that this node leads, or tries to lead; 0 if there is none. */
+    /** Returns the term that this node leads, or tries to lead; 0 if there is none. */
     long term() {
         return term;
     }
 
-    // ---- on a token
+    // ---- start and end of a term
 
     /** Returns why this node cannot lead with this token; null if it can. */
-    String refusal(long token) {
+    String refusalReason(long token) {
         if (state.isBroken()) {
             return "cannot-write";
         }
@@ -95,7 +98,7 @@ final class Coordinator {
         return token > log.promised() || restarted ? null : "term-too-small";
     }
 
-    /** Starts a term. The own promise is being written; the others write theirs meanwhile. */
+    /** Starts a term. The other voters are asked for their promises while this node's own is still being written. */
     void begin(long token) {
         term = token;
         phase = Phase.ADOPTING;
@@ -128,7 +131,7 @@ final class Coordinator {
         }
     }
 
-    // ---- on a write become durable, and on answers, each of which belongs to this term
+    // ---- completed writes, and replies for the current term
 
     void onDurable() {
         if (phase == Phase.ADOPTING) {
@@ -161,9 +164,12 @@ final class Coordinator {
         advance();
     }
 
-    /** Commits the entries that a majority has, and continues with what waited for that. */
+    /**
+     * Commits the entries that a majority has stored, then advances the reads and the leadership transfer that waited
+     * for them.
+     */
     private void advance() {
-        state.advanceCommit(Math.max(state.commit(), replication.committable()));
+        state.advanceCommit(Math.max(state.commit(), replication.committableIndex()));
         if (phase == Phase.OPENING && state.published() >= openingIndex) {
             phase = Phase.SERVING;
             state.host.stopTimer(OPEN);
@@ -175,11 +181,11 @@ final class Coordinator {
         }
     }
 
-    // ---- on an installed snapshot
+    // ---- snapshots
 
     /**
-     * Prepares for a snapshot up to this position that replaces a different log. A lead that has not begun to write may
-     * continue, unless the snapshot was written under a higher token.
+     * Prepares for a snapshot that replaces this node's log up to the given position. The leadership ends, unless the
+     * coordinator is still adopting a log and the snapshot is not from a higher term.
      */
     void beforeInstall(Position position) {
         if (phase != Phase.ADOPTING || position.term() > term) {
@@ -194,21 +200,21 @@ final class Coordinator {
         }
     }
 
-    // ---- on other members
+    // ---- membership changes
 
-    String whyMembersStay(Roster next) {
+    String membershipChangeBlocker(Roster next) {
         if (!state.enforces(ReplicaRule.LOG_BEFORE_MEMBERS)) {
             return "";
         }
         return phase == Phase.SERVING && !handOff.isRunning()
-                ? replication.whyMembersStay(next)
+                ? replication.membershipChangeBlocker(next)
                 : "the coordinator does not serve now";
     }
 
-    void membersChanged() {
+    void onMembersChanged() {
         if (phase == Phase.SERVING) {
             handOff.end("other-members");
-            replication.membersChanged();
+            replication.onMembersChanged();
             advance();
         } else if (!isIdle()) {
             end("other-members");
@@ -216,7 +222,7 @@ final class Coordinator {
         }
     }
 
-    // ---- on a new disk or an older copy of one
+    // ---- peers whose disk was replaced or restored
 
     void onNewDisk(NodeId id) {
         if (phase == Phase.ADOPTING) {
@@ -226,7 +232,10 @@ final class Coordinator {
         }
     }
 
-    /** Appends an empty entry for a learner that has all answers and waits for an entry after them. */
+    /**
+     * Appends an empty entry for a {@link Learner}, which regains its vote once it has stored an entry newer than all
+     * logs.
+     */
     void appendForLearner() {
         if (phase == Phase.SERVING && !handOff.isRunning() && state.commit() == log.lastIndex()) {
             log.append(Entry.opening(term), state.host);
@@ -235,13 +244,13 @@ final class Coordinator {
         }
     }
 
-    // ---- on PROPOSE
+    // ---- proposals
 
     /** Writes and sends these proposals together. */
     void propose(List<ReplicaAsk.Propose> proposals) {
         boolean appended = false;
         for (ReplicaAsk.Propose propose : proposals) {
-            String refusal = refusal(propose.payload());
+            String refusal = refusalReason(propose.payload());
             if (refusal == null) {
                 log.append(new Entry(term, propose.payload()), state.host);
                 state.proposals.add(new ReplicaState.Proposal(log.lastIndex(), propose.request()));
@@ -256,7 +265,7 @@ final class Coordinator {
         }
     }
 
-    private String refusal(Value.Bytes payload) {
+    private String refusalReason(Value.Bytes payload) {
         if (phase != Phase.SERVING) {
             return "not-serving";
         } else if (handOff.isRunning()) {
@@ -270,9 +279,12 @@ final class Coordinator {
         }
     }
 
-    // ---- on CONFIRM_READ
+    // ---- linearizable reads
 
-    /** Confirms a read by a round that starts after the request. Reads requested during a round share the next one. */
+    /**
+     * Confirms a read with a round of heartbeats that starts after the request. Reads that arrive during a round share
+     * the next round.
+     */
     void confirmRead(long request) {
         if (phase != Phase.SERVING) {
             state.refuse(request, true, "not-serving");
@@ -284,7 +296,7 @@ final class Coordinator {
         }
         reads.add(new Read(request, state.commit(), replication.round() + 1));
         if (replication.confirmedRound() >= readRound) {
-            readRound = replication.newRound();
+            readRound = replication.startRound();
         }
         confirmReads();
     }
@@ -299,11 +311,11 @@ final class Coordinator {
         }
         boolean roundMissing = !reads.isEmpty() && reads.peekLast().round() > replication.round();
         if (roundMissing && confirmed >= readRound) {
-            readRound = replication.newRound();
+            readRound = replication.startRound();
         }
     }
 
-    // ---- on PREPARE_HAND_OFF and CANCEL_HAND_OFF
+    // ---- leadership transfer
 
     void prepareHandOff(NodeId target) {
         if (phase != Phase.SERVING || !state.others.contains(target)) {
@@ -318,7 +330,7 @@ final class Coordinator {
         handOff.end("cancelled");
     }
 
-    // ---- on a timer
+    // ---- timers
 
     boolean onTimer(String timer) {
         if (timer.equals(OPEN)) {

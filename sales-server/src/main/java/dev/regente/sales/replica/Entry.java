@@ -3,23 +3,23 @@ package dev.regente.sales.replica;
 import dev.regente.election.kernel.Value;
 
 /**
- * An entry of the log. Its index is its place in the log; its term never changes.
+ * An entry of the replicated log. An entry's index is its position in the log, and its term never changes.
  *
- * @param term the token of the coordinator that first wrote it
- * @param payload what the application proposed; empty for the opening entry of a term
+ * @param term the token of the coordinator that first wrote the entry
+ * @param payload the bytes that the application proposed; empty for the opening entry of a term
  */
 public record Entry(long term, Value.Bytes payload) {
     private static final Value.Bytes EMPTY = Value.of(new byte[0]);
 
-    /** The size counted for an entry besides its payload. */
+    /** The bytes counted for an entry in addition to its payload. */
     private static final int OVERHEAD_BYTES = 24;
 
-    /** Returns the entry that a coordinator commits before it serves, which has nothing for the application. */
+    /** Returns the empty entry that a new coordinator commits before it accepts proposals. */
     public static Entry opening(long term) {
         return new Entry(term, EMPTY);
     }
 
-    /** Whether this is the opening entry of its term. */
+    /** Returns whether this is the opening entry of its term. */
     public boolean isOpening() {
         return payload.length() == 0;
     }

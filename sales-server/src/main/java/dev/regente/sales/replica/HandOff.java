@@ -4,8 +4,8 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * Prepares a coordinator's hand-off to another node: refuses proposals, and waits until that node has the same log and
- * knows that all of it is committed.
+ * Prepares a leadership transfer. The coordinator refuses new proposals, and waits until the target node has the whole
+ * log and knows that all of it is committed.
  */
 final class HandOff {
     private static final String HAND_OFF = "hand-off";
@@ -13,7 +13,7 @@ final class HandOff {
     private final ReplicaState state;
     private final Replication replication;
 
-    /** The node that is to take over the lead; null if no hand-off runs. */
+    /** The node that will take over leadership; null if no transfer is in progress. */
     private NodeId target;
 
     private boolean commitSent;
@@ -36,7 +36,7 @@ final class HandOff {
         advance();
     }
 
-    /** Ends a hand-off, if one runs. Reports it as abandoned, even if it was ready. */
+    /** Ends the current transfer, if any, and reports it as abandoned even if the target was ready. */
     void end(String reason) {
         if (target == null) {
             return;
@@ -49,7 +49,7 @@ final class HandOff {
         state.host.publish(new ReplicaNotice.HandOffAbandoned(abandoned, reason));
     }
 
-    /** Continues a hand-off after an acknowledgement or a commit. */
+    /** Checks whether the target is ready. Called after each acknowledgement and commit. */
     void advance() {
         if (target == null || ready) {
             return;
@@ -63,9 +63,10 @@ final class HandOff {
             ready = true;
             state.host.publish(new ReplicaNotice.HandOffReady(target));
         } else if (!commitSent) {
-            // sends the commit index now, not with the next heartbeat, which repeats it if it is lost
+            // Send the commit index now instead of waiting for the next heartbeat, which repeats it if this message is
+            // lost.
             commitSent = true;
-            replication.newRound();
+            replication.startRound();
         }
     }
 

@@ -7,15 +7,15 @@ import java.util.Comparator;
 import java.util.TreeMap;
 
 /**
- * Decides whether this node may vote. A new disk lacks the promises and entries of the one it replaces, and a disk that
- * returned from an older copy may lack its own.
+ * Decides whether this node may vote. A node with an empty disk has lost the promises and entries of its previous disk,
+ * and a disk restored from an older copy may have lost some. Voting in that state could lose committed entries.
  *
  * <ul>
- *   <li>In a new cluster the node sends nothing until the election has admitted it with the others.
- *   <li>Otherwise it catches up first. It asks all others where their logs end, and they discard what this node had
- *       acknowledged. It votes once its log is as new as all others were, or has a committed entry after all their
- *       ends. Until then it only counts as a copy, and promises terms only to a node with the newest log. So nodes that
- *       all returned from copies do not wait for each other.
+ *   <li>In a new cluster, the node sends nothing until the election has admitted it.
+ *   <li>Otherwise the node is a learner and catches up first. It asks all other voters where their logs end, which also
+ *       makes them forget what it had acknowledged. It votes again once its log is as up to date as all of theirs were,
+ *       or contains a committed entry beyond all of their ends. Until then it stores entries, but promises a term only
+ *       to the node with the newest log. That exception prevents a deadlock when all nodes were restored from copies.
  * </ul>
  */
 final class Learner {
@@ -25,55 +25,61 @@ final class Learner {
     private final ReplicaState state;
     private final ReplicaLog log;
     private final TreeMap<NodeId, ReplicaMessage.LogEndReply> answers = new TreeMap<>();
-    /** Where the logs of the others end. Nodes of earlier versions report only the index, in their answers. */
+    /**
+     * The last log position of each other voter. Nodes of earlier releases report only an index, in {@link #answers}.
+     */
     private final TreeMap<NodeId, Position> ends = new TreeMap<>();
 
-    private ReplicaStart status;
+    private VotingStatus status;
     private long nonce;
-    /** The highest end of the other logs, once all have answered. */
-    private long othersEnd = UNKNOWN;
+    /** The highest last index among the other voters' logs; {@link #UNKNOWN} until all have replied. */
+    private long highestPeerIndex = UNKNOWN;
 
-    Learner(ReplicaState state, ReplicaStart onNewDisk) {
+    Learner(ReplicaState state, VotingStatus onNewDisk) {
         this.state = state;
         this.log = state.log;
         this.status = onNewDisk;
     }
 
     /**
-     * Sets the status of the disk. Without records it is new, even if an operator restored a state beside it. A copy
-     * without records is not: the disk may have had some after it was copied.
+     * Determines at startup whether this node may vote. A disk without journal records counts as new, even if an
+     * operator restored a database next to it. A disk restored from an empty copy does not count as new, because the
+     * node may have voted after the copy was taken.
      *
-     * @param copy the last copy of the disk, 0 if there was none
+     * @param copy identifies the latest time that the disk was found to be a copy; 0 if it never was
      */
-    void started(long identity, boolean isNew, long copy) {
+    void onStarted(long identity, boolean isNew, long copy) {
         nonce = Math.max(1, identity);
         boolean hasReturned = copy != log.copy() && state.enforces(ReplicaRule.RETURNED_DISK_LEARNS);
         log.setCopy(copy);
         if (hasReturned) {
-            status = ReplicaStart.LEARNS;
-        } else if (log.status() == ReplicaStart.WAITS && !isObserver()) {
-            // it began as an observer, and its settings were corrected: another disk may have had this vote
-            status = ReplicaStart.LEARNS;
+            status = VotingStatus.LEARNS;
+        } else if (log.status() == VotingStatus.WAITS && !isObserver()) {
+            // The node started as an observer and is now configured as a voter. Another disk may have voted under its
+            // id.
+            status = VotingStatus.LEARNS;
         } else if (log.status() != null) {
             status = log.status();
         } else if (!isNew) {
-            status = ReplicaStart.VOTES;
+            status = VotingStatus.VOTES;
         }
-        if (status != ReplicaStart.VOTES) {
-            boolean lacksOwn = status == ReplicaStart.LEARNS && !isNew && copy != 0;
+        if (status != VotingStatus.VOTES) {
+            boolean lacksOwn = status == VotingStatus.LEARNS && !isNew && copy != 0;
             state.setVoting(false, lacksOwn ? ReplicaNotice.Eligible.RETURNED : status.word());
         }
-        if (status == ReplicaStart.LEARNS) {
-            learn(identity ^ copy);
+        if (status == VotingStatus.LEARNS) {
+            startCatchingUp(identity ^ copy);
         } else {
             markObserver();
         }
     }
 
-    /** A new disk of an observer copies the log, and stays without a vote even if the node once had one. */
+    /**
+     * Records that this new disk belongs to an observer, so it stays non-voting even if the node used to be a voter.
+     */
     private void markObserver() {
-        if (status == ReplicaStart.WAITS && isObserver() && log.status() == null) {
-            log.writeStatus(ReplicaStart.WAITS, state.host);
+        if (status == VotingStatus.WAITS && isObserver() && log.status() == null) {
+            log.writeStatus(VotingStatus.WAITS, state.host);
         }
     }
 
@@ -81,70 +87,83 @@ final class Learner {
         return !state.roster.votes(state.self);
     }
 
-    /** @param isFirstDisk whether this node has got its vote for this disk, and had none before */
-    void membersChanged(boolean isFirstDisk) {
+    /**
+     * Updates the voting status after a membership change.
+     *
+     * @param isFirstDisk whether this node became a voter with its current disk, and never voted with another
+     */
+    void onMembersChanged(boolean isFirstDisk) {
         markObserver();
-        if (status == ReplicaStart.WAITS && !isObserver() && isFirstDisk) {
+        if (status == VotingStatus.WAITS && !isObserver() && isFirstDisk) {
             startVoting("new-member");
-        } else if (status == ReplicaStart.WAITS && !isObserver() && log.status() != null) {
-            // another disk had this vote, and may have had entries and promises that this one lacks
-            status = ReplicaStart.LEARNS;
+        } else if (status == VotingStatus.WAITS && !isObserver() && log.status() != null) {
+            // Another disk voted under this node's id, and may have stored entries and promises that this disk lacks.
+            status = VotingStatus.LEARNS;
             state.setVoting(false, status.word());
-            learn(nonce);
-        } else if (status == ReplicaStart.LEARNS) {
+            startCatchingUp(nonce);
+        } else if (status == VotingStatus.LEARNS) {
             evaluateAnswers();
             advance();
         }
     }
 
-    /** @param number differs between the times when this disk begins to learn */
-    private void learn(long number) {
+    /**
+     * Starts to catch up by asking all other voters where their logs end.
+     *
+     * @param number seeds the nonce of the requests; must differ each time this disk starts to catch up
+     */
+    private void startCatchingUp(long number) {
         long mixed = (number ^ log.promised() << 32 ^ log.lastIndex()) * 0x9E3779B97F4A7C15L;
         nonce = ReplicaMessage.LogEndRequest.WANTS_POSITION + (mixed >>> 3);
-        othersEnd = UNKNOWN;
+        highestPeerIndex = UNKNOWN;
         answers.clear();
         ends.clear();
-        log.writeStatus(ReplicaStart.LEARNS, state.host);
+        log.writeStatus(VotingStatus.LEARNS, state.host);
         requestLogEnds();
     }
 
     /**
-     * Handles the reminder of a peer that this log had this many entries. Returns whether it has fewer: then it returned
-     * from an older copy, and this node stops voting.
+     * Handles a peer's reminder that this node's log once reached the given index. If the log is shorter now, the disk
+     * was restored from an older copy, and this node stops voting.
+     *
+     * @return whether this node stopped voting
      */
-    boolean remindedOf(long lastIndex) {
-        if (status != ReplicaStart.VOTES || lastIndex <= log.lastIndex()) {
+    boolean onReminder(long lastIndex) {
+        if (status != VotingStatus.VOTES || lastIndex <= log.lastIndex()) {
             return false;
         }
         state.explain("returned-from-copy", "had", lastIndex, "own", log.lastPosition());
-        returned(lastIndex);
+        onDiskRestored(lastIndex);
         return true;
     }
 
     /**
-     * Stops voting, and asks all others again where their logs end.
+     * Stops voting, and asks all other voters again where their logs end.
      *
-     * @param number differs between the times when this disk begins to learn
+     * @param number seeds the nonce of the requests; must differ each time this disk starts to catch up
      */
-    void returned(long number) {
-        status = ReplicaStart.LEARNS;
+    void onDiskRestored(long number) {
+        status = VotingStatus.LEARNS;
         state.setVoting(false, ReplicaNotice.Eligible.RETURNED);
-        learn(number);
+        startCatchingUp(number);
     }
 
-    /** Whether this node may promise terms and lead. */
+    /** Returns whether this node may promise terms and lead. */
     boolean canVote() {
-        return status == ReplicaStart.VOTES;
+        return status == VotingStatus.VOTES;
     }
 
-    /** Whether this node may promise a term to this one: it votes, or the other one has the newest log of all. */
+    /**
+     * Returns whether this node may promise a term to the candidate. A learner may do so only if the candidate has the
+     * newest log.
+     */
     boolean canPromiseTo(NodeId candidate) {
-        return canVote() || (knowsEnds() && newestEnd().equals(ends.get(candidate)));
+        return canVote() || (knowsAllLogEnds() && newestEnd().equals(ends.get(candidate)));
     }
 
-    private boolean knowsEnds() {
-        return status == ReplicaStart.LEARNS
-                && othersEnd != UNKNOWN
+    private boolean knowsAllLogEnds() {
+        return status == VotingStatus.LEARNS
+                && highestPeerIndex != UNKNOWN
                 && ends.keySet().containsAll(state.others);
     }
 
@@ -152,18 +171,21 @@ final class Learner {
         return ends.values().stream().max(Comparator.naturalOrder()).orElse(Position.START);
     }
 
-    /** Whether this node may store and acknowledge entries. */
-    boolean canCopy() {
-        return canVote() || isObserver() || othersEnd != UNKNOWN;
+    /** Returns whether this node may store and acknowledge entries. */
+    boolean canStoreEntries() {
+        return canVote() || isObserver() || highestPeerIndex != UNKNOWN;
     }
 
-    ReplicaStart status() {
+    VotingStatus status() {
         return status;
     }
 
-    /** Lets this node vote, as the election admitted its disk as its first one; false if it did not wait for that. */
+    /**
+     * Lets this node vote because the election admitted its disk. Returns false if the node was not waiting for
+     * admission.
+     */
     boolean admit() {
-        if (status != ReplicaStart.WAITS || log.status() != null) {
+        if (status != VotingStatus.WAITS || log.status() != null) {
             return false;
         }
         startVoting("admitted");
@@ -171,19 +193,19 @@ final class Learner {
     }
 
     private void startVoting(String reason) {
-        status = ReplicaStart.VOTES;
-        log.writeStatus(ReplicaStart.VOTES, state.host);
+        status = VotingStatus.VOTES;
+        log.writeStatus(VotingStatus.VOTES, state.host);
         answers.clear();
         state.host.stopTimer(LEARN);
-        state.explain("votes", "reason", reason, "mark", othersEnd);
+        state.explain("votes", "reason", reason, "mark", highestPeerIndex);
         ends.clear();
         state.setVoting(true, reason);
     }
 
     private void requestLogEnds() {
         for (NodeId other : state.others) {
-            if (othersEnd != UNKNOWN || !answers.containsKey(other)) {
-                state.host.send(other, new ReplicaMessage.LogEndRequest(nonce, othersEnd != UNKNOWN));
+            if (highestPeerIndex != UNKNOWN || !answers.containsKey(other)) {
+                state.host.send(other, new ReplicaMessage.LogEndRequest(nonce, highestPeerIndex != UNKNOWN));
             }
         }
         state.startTimer(LEARN, 4 * state.config.timing().beat());
@@ -193,17 +215,17 @@ final class Learner {
         if (!timer.equals(LEARN)) {
             return false;
         }
-        if (status == ReplicaStart.LEARNS && state.others.isEmpty()) {
-            // not at the start: the election may know of members that joined later
+        if (status == VotingStatus.LEARNS && state.others.isEmpty()) {
+            // This is not done at startup, because the election may still report members that joined later.
             startVoting("alone");
-        } else if (status == ReplicaStart.LEARNS) {
+        } else if (status == VotingStatus.LEARNS) {
             requestLogEnds();
         }
         return true;
     }
 
     void onLogEndReply(NodeId from, ReplicaMessage.LogEndReply m) {
-        if (status != ReplicaStart.LEARNS || m.nonce() != nonce || othersEnd != UNKNOWN) {
+        if (status != VotingStatus.LEARNS || m.nonce() != nonce || highestPeerIndex != UNKNOWN) {
             return;
         }
         answers.put(from, m);
@@ -211,7 +233,7 @@ final class Learner {
     }
 
     private void evaluateAnswers() {
-        if (othersEnd != UNKNOWN || !answers.keySet().containsAll(state.others)) {
+        if (highestPeerIndex != UNKNOWN || !answers.keySet().containsAll(state.others)) {
             return;
         }
         long last = 0;
@@ -222,8 +244,8 @@ final class Learner {
             promised = Math.max(promised, answer.promised());
             anyVotes |= answer.votes();
         }
-        othersEnd = last;
-        state.explain("learns", "mark", othersEnd, "promised", promised);
+        highestPeerIndex = last;
+        state.explain("learns", "mark", highestPeerIndex, "promised", promised);
         if (promised > log.promised()) {
             log.promise(promised, state.host);
         }
@@ -234,9 +256,12 @@ final class Learner {
         }
     }
 
-    /** Handles the end of another log, which follows the answer. Returns false if the message is something else. */
-    boolean onEnd(NodeId from, ReplicaMessage.Promised end) {
-        if (status != ReplicaStart.LEARNS || end.term() != nonce) {
+    /**
+     * Records where a peer's log ends. Returns false if the message is an ordinary promise and not a reply to this
+     * learner.
+     */
+    boolean onLogEndPosition(NodeId from, ReplicaMessage.Promised end) {
+        if (status != VotingStatus.LEARNS || end.term() != nonce) {
             return false;
         }
         ends.put(from, end.position());
@@ -246,12 +271,12 @@ final class Learner {
 
     /** Lets this node vote if it has caught up. Called when something was committed or became durable. */
     void advance() {
-        if (status != ReplicaStart.LEARNS || othersEnd == UNKNOWN) {
+        if (status != VotingStatus.LEARNS || highestPeerIndex == UNKNOWN) {
             return;
         }
-        if (state.commit() > othersEnd && log.durableIndex() > othersEnd) {
+        if (state.commit() > highestPeerIndex && log.durableIndex() > highestPeerIndex) {
             startVoting("caught-up");
-        } else if (knowsEnds() && newestEnd().compareTo(log.position(log.durableIndex())) <= 0) {
+        } else if (knowsAllLogEnds() && newestEnd().compareTo(log.position(log.durableIndex())) <= 0) {
             startVoting("as-new-as-all");
         }
     }
@@ -259,7 +284,7 @@ final class Learner {
     void fields(StateFields fields) {
         status = fields.constant("standing", status);
         nonce = fields.number("nonce", nonce);
-        othersEnd = fields.number("mark", othersEnd);
+        highestPeerIndex = fields.number("mark", highestPeerIndex);
         ReplicaState.byNode(
                 fields,
                 "answered",
@@ -270,7 +295,7 @@ final class Learner {
                         .with("promised", answer.promised())
                         .with("votes", answer.votes()),
                 rec -> new ReplicaMessage.LogEndReply(nonce, rec.num("last"), rec.num("promised"), rec.flag("votes")));
-        // saved only if there are any, so that recorded runs keep their fingerprints
+        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         if (fields.optional("ended", !ends.isEmpty())) {
             ReplicaState.byNode(fields, "ended", "ends", ends, Position::toValue, Position::of);
         } else {

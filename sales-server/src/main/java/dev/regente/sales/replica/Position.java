@@ -3,8 +3,8 @@ package dev.regente.sales.replica;
 import dev.regente.election.kernel.Value;
 
 /**
- * A position in a log: the term and the index of an entry. The position of a log is that of its last entry. The better
- * of two logs has the higher last term, or with equal terms the higher index.
+ * A position in a log: the term and the index of an entry. The position of a log is that of its last entry. The more
+ * up-to-date of two logs has the higher last term, or with equal terms the higher index.
  *
  * @param term the token under which the entry was first written; 0 before the first entry
  * @param index counted from 1; 0 before the first entry
@@ -37,7 +37,7 @@ public record Position(long term, long index) implements Comparable<Position> {
         return new Position(Long.parseLong(text.substring(0, dot)), Long.parseLong(text.substring(dot + 1)));
     }
 
-    /** The form stored in databases. */
+    /** Returns {@code term.index}. Databases store this form, so it must not change. */
     @Override
     public String toString() {
         return term + "." + index;

@@ -10,8 +10,8 @@ import java.util.List;
 public sealed interface ReplicaAsk extends Ask {
 
     /**
-     * The election gave this node a token: it becomes the coordinator of that term. Answered by
-     * {@link ReplicaNotice.Serving}, or by {@link ReplicaNotice.NotServing} if it cannot.
+     * The election granted this node a token, so it should become the coordinator of that term. The reply is {@link
+     * ReplicaNotice.Serving}, or {@link ReplicaNotice.NotServing} if the node cannot serve.
      */
     record Lead(long token) implements ReplicaAsk {}
 
@@ -19,15 +19,15 @@ public sealed interface ReplicaAsk extends Ask {
     record EndLead(long token) implements ReplicaAsk {}
 
     /**
-     * Appends a payload to the log. Answered by {@link ReplicaNotice.Committed} with this request, or by
-     * {@link ReplicaNotice.RequestRefused}.
+     * Appends a payload to the log. Answered by {@link ReplicaNotice.Committed} with this request, or by {@link
+     * ReplicaNotice.RequestRefused}.
      *
-     * @param request the server's number for it, at least 1, never reused by one process
-     * @param payload not empty
+     * @param request identifies the request; at least 1, and unique within a process
+     * @param payload must not be empty
      */
     record Propose(long request, Value.Bytes payload) implements ReplicaAsk {}
 
-    /** Appends these payloads in order. Each proposal is answered as if it were alone. */
+    /** Appends several proposals in order. Each one gets its own reply, as with {@link Propose}. */
     record ProposeAll(List<Propose> proposals) implements ReplicaAsk {
         public ProposeAll {
             proposals = List.copyOf(proposals);
@@ -36,15 +36,16 @@ public sealed interface ReplicaAsk extends Ask {
 
     /**
      * Confirms that this node still leads, by a majority round that starts after this request, so that a read of the
-     * applied state is linearizable. Answered by {@link ReplicaNotice.ReadConfirmed} or {@link ReplicaNotice.RequestRefused}.
+     * applied state is linearizable. Answered by {@link ReplicaNotice.ReadConfirmed} or {@link
+     * ReplicaNotice.RequestRefused}.
      *
      * @param request as in {@link Propose}, from the same sequence of numbers
      */
     record ConfirmRead(long request) implements ReplicaAsk {}
 
     /**
-     * Stops accepting proposals, and brings the target to the same log, all of it committed. Answered by
-     * {@link ReplicaNotice.HandOffReady} or {@link ReplicaNotice.HandOffAbandoned}.
+     * Stops accepting proposals, and replicates and commits the whole log on the target of a leadership transfer. The
+     * reply is {@link ReplicaNotice.HandOffReady} or {@link ReplicaNotice.HandOffAbandoned}.
      */
     record PrepareHandOff(NodeId target) implements ReplicaAsk {}
 
@@ -55,35 +56,35 @@ public sealed interface ReplicaAsk extends Ask {
     record Compact(long index) implements ReplicaAsk {}
 
     /**
-     * The application has durably installed a snapshot of another node's state up to this position. Without effect if
-     * this node has already published as much.
+     * The application has durably installed a snapshot of another node's state up to this position. Has no effect if
+     * this node has already published the entries up to that position.
      */
     record Installed(Position position) implements ReplicaAsk {}
 
     /**
-     * The election admitted this disk as new in a new cluster, or as the first one of this node. Without effect unless
-     * the replica {@link ReplicaStart#WAITS}.
+     * The election confirmed that this node never voted with another disk. Has no effect unless the replica's status is
+     * {@link VotingStatus#WAITS}.
      */
     record Admitted() implements ReplicaAsk {}
 
     /**
-     * A peer was started anew, and its log had at least this many entries before. Reminds it of the last of them that is
-     * committed: if the peer lacks it, its disk returned from an older copy.
+     * A peer restarted, and its log reached {@code lastIndex} before the restart. The replica reminds the peer of the
+     * committed part of that log. A peer that lacks those entries learns that its disk was restored from an older copy.
      */
     record Remind(NodeId peer, long lastIndex) implements ReplicaAsk {}
 
     /**
-     * The election has found that another process may have promised terms and acknowledged entries in this node's name. The replica stops
-     * voting, and catches up as on a disk that returned from an older copy.
+     * The election found that another process may have promised terms and acknowledged entries under this node's id.
+     * The replica stops voting and catches up, as it does when its disk was restored from an older copy.
      *
-     * @param number differs each time, and from that of the other process
+     * @param number must differ on each request, and from the number that the other process uses
      */
     record Returned(long number) implements ReplicaAsk {}
 
     /**
-     * The cluster has these members from now on. Only the coordinator that changes them may lead meanwhile.
+     * The membership has changed. Only a coordinator that is serving keeps its leadership across the change.
      *
-     * @param isFirstDisk whether this node has got its vote for this disk, and had none before
+     * @param isFirstDisk whether this node became a voter with its current disk, and never voted with another
      */
     record Members(Roster members, boolean isFirstDisk) implements ReplicaAsk {}
 

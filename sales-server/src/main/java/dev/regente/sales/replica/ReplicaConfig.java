@@ -3,32 +3,31 @@ package dev.regente.sales.replica;
 import java.time.Duration;
 
 /**
- * The timing and the limits of a replica. Safety does not depend on them, and nodes may differ in all.
+ * The timeouts and size limits of a replica. Safety does not depend on them, and they may differ between nodes.
  *
- * @param timing durations
- * @param limits sizes
- * @param fixedResend whether to resend after fixed times, however slow the link is, as up to release 0.5; for recorded runs and searches
+ * @param fixedResend whether to resend after fixed intervals however slow the link is, as releases up to 0.5 did;
+ *     needed by recorded runs and state-space searches
  */
 public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
 
     /** The defaults of a server. */
     public static final ReplicaConfig DEFAULTS = new ReplicaConfig(Timing.DEFAULTS, Limits.DEFAULTS);
 
-    /** Creates a configuration that resends according to the round trip. */
+    /** Creates a configuration whose resends adapt to the round-trip time. */
     public ReplicaConfig(Timing timing, Limits limits) {
         this(timing, limits, false);
     }
 
     /**
-     * Durations in nanoseconds.
+     * Timeouts and intervals, in nanoseconds.
      *
-     * @param beat between two heartbeats of a coordinator; also the shortest time after which it sends again
-     * @param fetch a source that is silent for this time has failed; doubles with each such failure in a term
-     * @param open a coordinator that does not serve after this time steps down
-     * @param write a write that takes longer marks a disk too slow to lead
-     * @param handOff for the target to catch up, and then for the election to use the hand-off
-     * @param stepDown how long the election is asked not to elect a node that could not open its term or write
-     * @param silence a node far behind is eligible again after this time without a coordinator
+     * @param beat the interval between a coordinator's heartbeats, and the shortest delay before it resends
+     * @param fetch how long a new coordinator waits for the node it copies from; doubles with each timeout in a term
+     * @param open how long a new coordinator may take to start serving before it steps down
+     * @param write how long a write may take before the disk counts as too slow for a leader
+     * @param handOff how long a leadership transfer may take, including the time for the target to catch up
+     * @param stepDown how long a node stays out of elections after it failed to start serving or to write
+     * @param silence how long a node that is far behind waits for a coordinator before it becomes eligible again
      */
     public record Timing(long beat, long fetch, long open, long write, long handOff, long stepDown, long silence) {
         /** The defaults for a local network. */
@@ -43,14 +42,14 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
     /**
      * Limits of queues and messages.
      *
-     * @param entries per message
-     * @param bytes of entries per message; one entry always fits
-     * @param payloadBytes of one proposal
-     * @param window unanswered messages with entries to one follower
-     * @param pending proposals, and as many reads, that wait at one coordinator
-     * @param farBehind a node that lacks more entries than this is not eligible
-     * @param keptEntries the most entries that a compaction keeps, for followers that lag a little
-     * @param keptBytes the most bytes of these entries
+     * @param entries the maximum number of entries in a message
+     * @param bytes the maximum size of the entries in a message; a single entry is always allowed
+     * @param payloadBytes the maximum size of a proposal
+     * @param window the maximum number of unacknowledged messages to one follower
+     * @param pending the maximum number of waiting proposals, and separately of waiting reads
+     * @param farBehind a node that lacks more entries than this is not eligible for leadership
+     * @param keptEntries the maximum number of entries that a compaction keeps for followers that lag a little
+     * @param keptBytes the maximum size of the entries that a compaction keeps
      */
     public record Limits(
             int entries,

@@ -15,15 +15,16 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * One node of a replicated log. An entry that it publishes with {@link ReplicaNotice.Committed} is at that index on
- * every node for ever, despite crashes, delays and network partitions.
+ * One node of the replicated log, written as a kernel (a deterministic state machine). Once it publishes an entry with
+ * {@link ReplicaNotice.Committed}, that entry stays at its index on every node, despite crashes, delays and network
+ * partitions.
  *
- * <p>It leads when an election gives it a token ({@link ReplicaAsk.Lead}), and relies only on each token having one
- * holder. Several nodes may believe that they lead, but a majority follows at most one of them. The host calls it as it
- * calls every kernel; nothing blocks. It needs one store, {@code journal}, of which the host keeps all records.
+ * <p>The node leads when an election grants it a token ({@link ReplicaAsk.Lead}), and assumes only that each token has
+ * one holder. Several nodes may believe that they lead, but a majority follows at most one of them. No method blocks.
+ * The kernel needs one store, {@code journal}, and the host must keep all of its records.
  *
- * <p>It does not detect repeats: a payload proposed twice is committed twice, and the state machine that applies the
- * entries handles that.
+ * <p>The kernel does not detect duplicates. A payload that is proposed twice is committed twice, and the state machine
+ * that applies the entries must handle that.
  */
 public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handler<ReplicaMessage> {
     private final ReplicaState state;
@@ -31,7 +32,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     private final ReplicaVoter voter;
     private final Coordinator coordinator;
     private final Learner learner;
-    /** The last known learners, with the nonces of their processes. */
+    /** The nonce of the latest request from each learner. A new nonce means that the learner's disk has changed. */
     private final TreeMap<NodeId, Long> learners = new TreeMap<>();
     /** A token received before this disk was admitted; 0 if there is none. */
     private long postponedToken;
@@ -39,10 +40,9 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     /**
      * Creates the replica of a server.
      *
-     * @param appliedIndex the last index that this node's application has durably applied: publishing continues after
-     *     it
+     * @param appliedIndex the last index that the application has durably applied; publishing continues after it
      * @param installed the end of the last snapshot installed from another node; START if there was none
-     * @param onNewDisk the status of a disk without any record
+     * @param onNewDisk the voting status to assume if the journal is empty
      */
     public ReplicaKernel(
             Roster roster,
@@ -50,14 +50,14 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             ReplicaConfig config,
             long appliedIndex,
             Position installed,
-            ReplicaStart onNewDisk) {
+            VotingStatus onNewDisk) {
         this(new ReplicaState(roster, self, config, appliedIndex, installed, Set.of()), onNewDisk);
     }
 
     /**
-     * Creates a replica whose disk votes from the start, for tests and labs.
+     * Creates a replica that votes from the start, for tests and labs.
      *
-     * @param removed the rules it breaks: without any one of them it loses entries
+     * @param removed the safety rules to switch off; without any one of them the log can lose entries
      */
     public ReplicaKernel(
             Roster roster,
@@ -66,10 +66,10 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             long appliedIndex,
             Position installed,
             Set<ReplicaRule> removed) {
-        this(roster, self, config, appliedIndex, installed, removed, ReplicaStart.VOTES);
+        this(roster, self, config, appliedIndex, installed, removed, VotingStatus.VOTES);
     }
 
-    /** Creates a replica that breaks rules, with this status on a disk without any record. */
+    /** Creates a replica with some safety rules switched off, and the given voting status for an empty journal. */
     public ReplicaKernel(
             Roster roster,
             NodeId self,
@@ -77,11 +77,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             long appliedIndex,
             Position installed,
             Set<ReplicaRule> removed,
-            ReplicaStart onNewDisk) {
+            VotingStatus onNewDisk) {
         this(new ReplicaState(roster, self, config, appliedIndex, installed, removed), onNewDisk);
     }
 
-    private ReplicaKernel(ReplicaState state, ReplicaStart onNewDisk) {
+    private ReplicaKernel(ReplicaState state, VotingStatus onNewDisk) {
         this.state = state;
         this.log = state.log;
         this.voter = new ReplicaVoter(state);
@@ -89,8 +89,8 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         this.learner = new Learner(state, onNewDisk);
     }
 
-    /** Whether this record of the journal replaces all before it, so that the host may drop those. */
-    public static boolean startsAfresh(Value record) {
+    /** Returns whether a journal record replaces all earlier records, so that the host may delete them. */
+    public static boolean replacesEarlierRecords(Value record) {
         return record instanceof Value.Rec rec && rec.name().equals(ReplicaLog.COMPACTED);
     }
 
@@ -98,17 +98,17 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     public void on(Event<ReplicaMessage> event, Host<ReplicaMessage> host) {
         state.host = host;
         event.dispatch(this, host);
-        state.timeWrites();
+        state.updateWriteTimeout();
     }
 
-    // ---- the process
+    // ---- startup, writes and timers
 
     @Override
     public void started(Restored restored, long identity, Host<ReplicaMessage> host) {
-        log.restart(restored.all(ReplicaLog.STORE));
+        log.recover(restored.all(ReplicaLog.STORE));
         boolean isNew = log.isNew();
-        state.started();
-        learner.started(identity, isNew, restored.copy());
+        state.onStarted();
+        learner.onStarted(identity, isNew, restored.copy());
         if (log.promised() > 0) {
             state.reportTermFloor(log.promised());
         }
@@ -116,7 +116,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
 
     @Override
     public void durable(long ticket, Host<ReplicaMessage> host) {
-        if (log.durable(ticket)) {
+        if (log.markDurable(ticket)) {
             voter.onDurable();
             coordinator.onDurable();
             state.publishCommitted();
@@ -128,7 +128,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     public void persistFailed(long ticket, String reason, Host<ReplicaMessage> host) {
         if (!state.isBroken()) {
             coordinator.end("cannot-write");
-            state.writeFailed(reason);
+            state.onWriteFailed(reason);
         }
     }
 
@@ -140,14 +140,14 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
                 state.stepDown("disk-slow");
             }
         } else if (voter.lateTerm(timer) > 0) {
-            // only in tests and labs without the rule POSITION_AFTER_PROMISE
+            // This happens only in tests and labs that switch off the rule POSITION_AFTER_PROMISE.
             promiseLate(voter.lateTerm(timer));
         } else if (!state.onSilence(timer) && !learner.onTimer(timer) && !coordinator.onTimer(timer)) {
             state.explain("ignored-timer", "timer", timer);
         }
     }
 
-    /** Ignored, as a timer resends what is lost. */
+    /** Does nothing, because timers resend lost messages. */
     @Override
     public void linkUp(NodeId peer, Host<ReplicaMessage> host) {}
 
@@ -155,7 +155,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     @Override
     public void linkDown(NodeId peer, Host<ReplicaMessage> host) {}
 
-    // ---- asks
+    // ---- requests from the server and the election
 
     @Override
     public void asked(Ask ask, Host<ReplicaMessage> host) {
@@ -174,15 +174,15 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         } else if (ask instanceof ReplicaAsk.Compact compact) {
             state.compact(compact.index());
         } else if (ask instanceof ReplicaAsk.Installed installed) {
-            installed(installed.position());
+            onSnapshotInstalled(installed.position());
         } else if (ask instanceof ReplicaAsk.Admitted) {
-            admitted();
+            onAdmitted();
         } else if (ask instanceof ReplicaAsk.Remind remind) {
-            remind(remind.peer(), Math.min(remind.lastIndex(), state.commit()));
+            sendReminder(remind.peer(), Math.min(remind.lastIndex(), state.commit()));
         } else if (ask instanceof ReplicaAsk.Returned returned) {
-            returned(returned.number());
+            onDiskRestored(returned.number());
         } else if (ask instanceof ReplicaAsk.Members change) {
-            membersChanged(change);
+            onMembersChanged(change);
         } else if (ask instanceof ReplicaAsk.CancelHandOff) {
             coordinator.cancelHandOff();
         } else {
@@ -190,40 +190,40 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    private void returned(long number) {
+    private void onDiskRestored(long number) {
         if (!state.isBroken() && !state.isContradicted()) {
             postponedToken = 0;
             coordinator.end("returned-from-copy");
             voter.dropPendingAnswers();
-            learner.returned(number);
+            learner.onDiskRestored(number);
         }
     }
 
-    private void remind(NodeId peer, long index) {
+    private void sendReminder(NodeId peer, long index) {
         if (state.roster.contains(peer) && index > 0) {
             state.host.send(peer, ReplicaMessage.LogEndReply.reminder(index));
         }
     }
 
-    private void membersChanged(ReplicaAsk.Members change) {
+    private void onMembersChanged(ReplicaAsk.Members change) {
         state.setMembers(change.members());
         state.explain("members", "voters", change.members().voters());
-        coordinator.membersChanged();
-        learner.membersChanged(change.isFirstDisk());
+        coordinator.onMembersChanged();
+        learner.onMembersChanged(change.isFirstDisk());
     }
 
-    private void installed(Position position) {
+    private void onSnapshotInstalled(Position position) {
         if (position.index() > state.published() && !log.contains(position)) {
             coordinator.beforeInstall(position);
         }
         if (state.install(position)) {
-            voter.installed(position);
+            voter.onSnapshotInstalled(position);
             learner.advance();
             coordinator.afterInstall();
         }
     }
 
-    private void admitted() {
+    private void onAdmitted() {
         if (learner.admit() && postponedToken > 0) {
             long token = postponedToken;
             postponedToken = 0;
@@ -232,7 +232,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     private void lead(long token) {
-        if (learner.status() == ReplicaStart.WAITS) {
+        if (learner.status() == VotingStatus.WAITS) {
             postponedToken = token;
             state.explain("lead-held", "term", token, "reason", "not-admitted");
             return;
@@ -242,7 +242,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             return;
         }
         String refusal = learner.canVote()
-                ? coordinator.refusal(token)
+                ? coordinator.refusalReason(token)
                 : learner.status().word();
         if (refusal != null) {
             state.explain("lead-refused", "term", token, "promised", log.promised(), "reason", refusal);
@@ -282,33 +282,33 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
             answerLearner(from, request);
         } else if (message instanceof ReplicaMessage.LogEndReply reply) {
             if (reply.nonce() == 0) {
-                reminded(reply.last());
+                onReminder(reply.last());
             } else {
                 learner.onLogEndReply(from, reply);
             }
         } else if (state.isContradicted()) {
             ignore(from, message, ReplicaNotice.Eligible.CONTRADICTED);
-        } else if (message instanceof ReplicaMessage.Promised end && learner.onEnd(from, end)) {
-            // the end of another log, not a promise
+        } else if (message instanceof ReplicaMessage.Promised end && learner.onLogEndPosition(from, end)) {
+            // The message tells this learner where a peer's log ends. It is not a real promise.
             state.explain("log-ends", "of", from, "position", end.position());
-        } else if (!learner.canCopy()) {
+        } else if (!learner.canStoreEntries()) {
             ignore(from, message, learner.status().word());
         } else if (message instanceof ReplicaMessage.Append append) {
-            if (accepts(from, append)) {
-                voter.append(from, append);
+            if (acceptTerm(from, append)) {
+                voter.onAppend(from, append);
                 learner.advance();
             }
         } else if (message instanceof ReplicaMessage.Install install) {
-            if (accepts(from, install)) {
-                voter.install(from, install);
+            if (acceptTerm(from, install)) {
+                voter.onInstall(from, install);
                 learner.advance();
             }
         } else if (message instanceof ReplicaMessage.Promise promise && learner.canPromiseTo(from)) {
-            promise(from, promise);
+            onPromiseRequest(from, promise);
         } else if (!learner.canVote()) {
             ignore(from, message, learner.status().word());
         } else if (message instanceof ReplicaMessage.Fetch fetch) {
-            voter.fetch(from, fetch);
+            voter.onFetch(from, fetch);
         } else if (message.term() != coordinator.term()) {
             state.explain("ignored-late-answer", "from", from, "term", message.term(), "leads", coordinator.term());
         } else {
@@ -336,13 +336,13 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    private void reminded(long lastIndex) {
-        if (learner.remindedOf(lastIndex)) {
+    private void onReminder(long lastIndex) {
+        if (learner.onReminder(lastIndex)) {
             coordinator.end("returned-from-copy");
         }
     }
 
-    /** Handles an answer to this node as the coordinator of that term. */
+    /** Handles a reply to a message that this node sent as the coordinator of the current term. */
     private void onAnswer(NodeId from, ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Refused refused) {
             state.explain("term-refused", "by", from, "term", refused.term(), "promised", refused.promised());
@@ -353,8 +353,11 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         coordinator.onAnswer(from, message);
     }
 
-    /** Whether this coordinator's term is high enough. If so, this node has promised it from now on. */
-    private boolean accepts(NodeId from, ReplicaMessage message) {
+    /**
+     * Promises the message's term if it is new, or sends a refusal if it is too old. Returns whether the term is
+     * accepted.
+     */
+    private boolean acceptTerm(NodeId from, ReplicaMessage message) {
         if (message.term() > log.promised()) {
             raisePromise(message.term());
             return true;
@@ -374,15 +377,15 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         return false;
     }
 
-    private void promise(NodeId from, ReplicaMessage.Promise m) {
+    private void onPromiseRequest(NodeId from, ReplicaMessage.Promise m) {
         if (m.term() > log.promised() && !state.enforces(ReplicaRule.POSITION_AFTER_PROMISE)) {
             voter.readEarly(from, m.term());
-        } else if (accepts(from, m)) {
+        } else if (acceptTerm(from, m)) {
             voter.onPromiseRequest(from);
         }
     }
 
-    /** Without the rule POSITION_AFTER_PROMISE: gives the promise whose position was read before. */
+    /** Makes the delayed promise of a replica that runs without the rule POSITION_AFTER_PROMISE. */
     private void promiseLate(long newTerm) {
         if (newTerm > log.promised()) {
             raisePromise(newTerm);
@@ -390,7 +393,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         }
     }
 
-    /** Promises a term above all earlier ones, and ends an own lead with a smaller one. */
+    /** Promises a higher term, and ends this node's own leadership of an older term. */
     private void raisePromise(long newTerm) {
         if (coordinator.term() > 0 && state.enforces(ReplicaRule.OWN_PROMISE_BINDS)) {
             coordinator.end("promised-higher");
@@ -399,7 +402,7 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
         voter.raisePromise(newTerm);
     }
 
-    // ---- state as a value
+    // ---- saving and restoring the state
 
     @Override
     public Value save() {
@@ -421,41 +424,42 @@ public final class ReplicaKernel implements Kernel<ReplicaMessage>, Event.Handle
     }
 
     /**
-     * Why the members must stay as they are for now; empty if these can replace them. A majority of the present members must have all
-     * that is committed: after two changes in a row, no majority would share a node with the one that committed it.
+     * Returns why the membership cannot change to {@code next} yet, or an empty string if it can. A majority of the
+     * current members must first store every committed entry. Otherwise, after two changes in a row, a new majority
+     * might have no node in common with the majority that committed an entry.
      */
-    public String whyMembersStay(Roster next) {
-        return coordinator.whyMembersStay(next);
+    public String membershipChangeBlocker(Roster next) {
+        return coordinator.membershipChangeBlocker(next);
     }
 
     // ---- for checkers
 
-    /** The log of this node. */
+    /** Returns the log of this node. */
     public ReplicaLog log() {
         return log;
     }
 
-    /** The last index that this node published as committed. */
+    /** Returns the last index that this node published as committed. */
     public long published() {
         return state.published();
     }
 
-    /** The commit index that this node knows. */
+    /** Returns the commit index that this node knows. */
     public long commit() {
         return state.commit();
     }
 
-    /** Whether it may promise terms and lead: not while its disk catches up. */
+    /** Returns whether this node may promise terms and lead. It may not while it catches up after a disk change. */
     public boolean votes() {
         return learner.canVote();
     }
 
-    /** Whether it serves as the coordinator. */
+    /** Returns whether this node is the coordinator and accepts proposals. */
     public boolean serves() {
         return coordinator.serves();
     }
 
-    /** The term that this node leads or else follows. */
+    /** Returns the term that this node leads, or otherwise the term that it follows. */
     public long term() {
         return coordinator.term() > 0 ? coordinator.term() : voter.followedTerm();
     }

@@ -9,30 +9,37 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The log and the promise of one node, and how much of them is durable. One store has both, so that their writes are
- * ordered. The node uses a write at once, but reports it to others only when it is durable.
+ * One node's log entries and its highest promised term, with how much of them is durable. Both are kept in one store,
+ * so that their writes are ordered. The node uses a write at once, but reports it to other nodes only after it is
+ * durable.
  */
 public final class ReplicaLog {
     /** The name of the store on disk. */
     public static final String STORE = "journal";
 
-    /** The record that replaces all before it: the base, the promise and the remaining entries. */
+    /**
+     * The name of the record that replaces all earlier ones. It holds the base, the promised term and the remaining
+     * entries.
+     */
     public static final String COMPACTED = "compacted";
 
-    /** A longer log is saved as its hash: equal hashes mean equal logs, but it cannot be restored. */
+    /**
+     * The longest log whose entries are saved in the kernel's state. For a longer log only a hash is saved, which can
+     * be compared but not restored.
+     */
     static final int SAVED_ENTRIES = 256;
 
     private static final String STATUS = "standing";
 
     private static final long RESTORED = -1;
 
-    /** The position that the log follows: START, or the last entry that a compaction dropped, which is committed. */
+    /** The position just before the first entry: START, or the last (committed) entry that a compaction dropped. */
     private Position base = Position.START;
 
     private long baseHash;
     private long bytes;
     private final List<Entry> entries = new ArrayList<>();
-    /** For each entry: the ticket of its write, and the hash of the log up to it. Grow and shrink with the log. */
+    /** The write ticket of each entry. {@link #hashes} has the hash of the log up to each entry. */
     private long[] tickets = new long[16];
 
     private long[] hashes = new long[16];
@@ -41,28 +48,31 @@ public final class ReplicaLog {
     private long durableIndex;
     private long promised;
     private long promiseTicket = RESTORED;
-    private ReplicaStart status;
-    /** The last copy of this disk that the log knows of; see {@link dev.regente.election.kernel.Restored#copy}. */
+    private VotingStatus status;
+    /**
+     * Identifies the latest time that this disk was found to be a copy; see {@link
+     * dev.regente.election.kernel.Restored#copy}.
+     */
     private long copy;
 
     // ---- reading
 
-    /** The index of the last entry, or of the base if there is none after it. */
+    /** Returns the index of the last entry, or of the base if there is none after it. */
     public long lastIndex() {
         return base.index() + entries.size();
     }
 
-    /** The position before the first entry: START, or that of the last entry that a compaction dropped. */
+    /** Returns the position before the first entry: START, or that of the last entry that a compaction dropped. */
     public Position base() {
         return base;
     }
 
-    /** The term at this index, which must not be below the base; 0 at index 0. */
+    /** Returns the term at this index, which must not be below the base; 0 at index 0. */
     long term(long index) {
         return index == base.index() ? base.term() : entry(index).term();
     }
 
-    /** The entry at this index, which must be above the base. */
+    /** Returns the entry at this index, which must be above the base. */
     public Entry entry(long index) {
         return entries.get(offset(index));
     }
@@ -80,12 +90,12 @@ public final class ReplicaLog {
         return position(lastIndex());
     }
 
-    /** The index up to which the log, as it is now, is on disk. */
+    /** Returns the index up to which the current entries are on disk. */
     long durableIndex() {
         return durableIndex;
     }
 
-    /** Whether the log has this entry. By log matching, both logs are then equal up to it. */
+    /** Returns whether the log has an entry at this position. Two logs that share a position are equal up to it. */
     boolean contains(Position position) {
         return position.index() >= base.index()
                 && position.index() <= lastIndex()
@@ -93,8 +103,12 @@ public final class ReplicaLog {
     }
 
     /**
-     * Returns the first of these entries after {@code previous} that another one contradicts which is committed here, or
-     * {@code previous} itself; 0 if there is none.
+     * Returns the first index at which another node's log conflicts with an entry committed here, or 0 if there is no
+     * conflict.
+     *
+     * @param previous the position in the other log that the entries follow; it is checked too
+     * @param following the entries of the other log
+     * @param commit this node's commit index
      */
     long firstContradiction(Position previous, List<Entry> following, long commit) {
         if (previous.index() <= commit && !containsOrDropped(previous)) {
@@ -114,14 +128,17 @@ public final class ReplicaLog {
     }
 
     /**
-     * Whether the log has or had this entry. A dropped entry is committed, so every coordinator that this node may
-     * still follow has the same.
+     * Returns whether the log has this entry or has compacted it. A compacted entry is committed, so every coordinator
+     * that this node may still follow has the same entry.
      */
     boolean containsOrDropped(Position position) {
         return position.index() < base.index() || contains(position);
     }
 
-    /** The last entry at or below this index with at most this term, or the base. Terms never decrease along a log. */
+    /**
+     * Returns the last position whose index and term do not exceed the given ones, or the base if there is none. A
+     * binary search works because terms never decrease along a log.
+     */
     Position lastAtMost(long index, long term) {
         long low = base.index();
         long high = Math.min(Math.max(index, 0), lastIndex());
@@ -136,7 +153,7 @@ public final class ReplicaLog {
         return position(low);
     }
 
-    /** Entries from this index up to {@code upTo}: at least one, and at most what one message may carry. */
+    /** Returns as many entries from {@code from} to {@code upTo} as fit into one message, and at least one. */
     List<Entry> slice(long from, long upTo, ReplicaConfig.Limits limits) {
         List<Entry> batch = new ArrayList<>();
         long bytes = 0;
@@ -171,34 +188,36 @@ public final class ReplicaLog {
         return durableTicket;
     }
 
-    /** The recorded status of this disk; null for a new disk, and for one from before the status was recorded. */
-    ReplicaStart status() {
+    /** Returns the stored voting status; null for a new disk, or for a disk from a release that did not store it. */
+    VotingStatus status() {
         return status;
     }
 
-    /** The last copy of this disk that the log knows of, 0 if none. */
+    /**
+     * Returns the stored value of {@link dev.regente.election.kernel.Restored#copy}; 0 if the disk was never copied.
+     */
     long copy() {
         return copy;
     }
 
-    /** Notes a copy of this disk; the next status that is written makes it durable. */
+    /** Remembers that this disk was found to be a copy. The next {@link #writeStatus} makes that durable. */
     void setCopy(long newest) {
         copy = newest;
     }
 
-    /** Whether nothing was ever written to this disk. */
+    /** Returns whether nothing was ever written to this disk. */
     boolean isNew() {
         return base.index() == 0 && entries.isEmpty() && promised == 0;
     }
 
     // ---- writing
 
-    void writeStatus(ReplicaStart now, Host<ReplicaMessage> host) {
+    void writeStatus(VotingStatus now, Host<ReplicaMessage> host) {
         status = now;
         lastTicket = host.persist(STORE, withCopy(Value.rec(STATUS).with("standing", now.name())));
     }
 
-    /** Adds the copy only if there was one, so that the records of other disks stay as they are. */
+    /** Adds the field {@code copy} only if it is set, so that disks that were never copied keep their record format. */
     private Value.Rec withCopy(Value.Rec rec) {
         return copy == 0 ? rec : rec.with("copy", copy);
     }
@@ -221,10 +240,11 @@ public final class ReplicaLog {
     }
 
     /**
-     * Makes the log equal to these entries of a coordinator's log after {@code previousIndex}. Equal entries stay; the
-     * log is truncated from the first entry with a different term, and only then.
+     * Stores entries from a coordinator's log after {@code previousIndex}. Entries that are already present stay. The
+     * log is truncated only at the first entry whose term differs.
      *
-     * @param commit the commit index this node knows, at or below which nothing is ever truncated
+     * @param commit this node's commit index; nothing at or below it is ever truncated
+     * @param keepEqual false only if the rule CUT_AT_FIRST_DIFFERENCE is switched off
      */
     void store(long previousIndex, List<Entry> batch, long commit, boolean keepEqual, Host<ReplicaMessage> host) {
         long index = previousIndex;
@@ -248,7 +268,7 @@ public final class ReplicaLog {
     }
 
     /** Marks writes as durable up to this ticket; false if they were already. */
-    boolean durable(long ticket) {
+    boolean markDurable(long ticket) {
         if (ticket <= durableTicket) {
             return false;
         }
@@ -284,8 +304,11 @@ public final class ReplicaLog {
 
     // ---- compaction
 
-    /** How far the log may be compacted so that it keeps as many entries as these limits say. */
-    long compactable(long upTo, ReplicaConfig.Limits limits) {
+    /**
+     * Returns the highest index, at most {@code upTo}, that can be compacted while keeping the recent entries that the
+     * limits ask for.
+     */
+    long compactableIndex(long upTo, ReplicaConfig.Limits limits) {
         long index = lastIndex();
         long kept = 0;
         while (index > base.index()
@@ -297,7 +320,7 @@ public final class ReplicaLog {
         return Math.min(index, upTo);
     }
 
-    /** Drops the entries up to this index. One record replaces all before it. */
+    /** Drops the entries up to this index, and writes one journal record that replaces all earlier ones. */
     void compact(long index, boolean keepTerm, Host<ReplicaMessage> host) {
         int cut = offset(index) + 1;
         baseHash = hashes[cut - 1];
@@ -305,7 +328,7 @@ public final class ReplicaLog {
         List<Entry> removed = entries.subList(0, cut);
         removed.forEach(entry -> bytes -= entry.bytes());
         removed.clear();
-        // new arrays, as the old ones are as large as the log ever was
+        // Allocate new arrays, because the old ones are as large as the log has ever been.
         int size = Math.max(16, 2 * entries.size());
         tickets = Arrays.copyOf(Arrays.copyOfRange(tickets, cut, cut + entries.size()), size);
         hashes = Arrays.copyOf(Arrays.copyOfRange(hashes, cut, cut + entries.size()), size);
@@ -313,8 +336,8 @@ public final class ReplicaLog {
     }
 
     /**
-     * Continues after a snapshot up to this position, which is committed, and durable beside the journal. The log's own
-     * entries are all older, or follow another entry at that index.
+     * Discards all entries and continues after a snapshot that the application has durably installed. The discarded
+     * entries are either covered by the snapshot or conflict with it.
      */
     void install(Position position, Host<ReplicaMessage> host) {
         entries.clear();
@@ -341,8 +364,8 @@ public final class ReplicaLog {
 
     // ---- restart
 
-    /** Restores what the last process wrote. A journal that contradicts itself is damaged, and stops the node. */
-    void restart(List<Value> records) {
+    /** Rebuilds the log from the journal after a restart. An inconsistent journal is corrupt and stops the node. */
+    void recover(List<Value> records) {
         for (Value record : records) {
             Invariant.check(record instanceof Value.Rec, "journal-readable", record);
             Value.Rec rec = (Value.Rec) record;
@@ -379,11 +402,11 @@ public final class ReplicaLog {
 
     private void readStatus(Value.Rec rec) {
         String name = rec.text("standing");
-        status = name.isEmpty() ? null : ReplicaStart.valueOf(name);
+        status = name.isEmpty() ? null : VotingStatus.valueOf(name);
         copy = rec.has("copy") ? rec.num("copy") : 0;
     }
 
-    // ---- state as a value
+    // ---- saving and restoring the state
 
     void fields(StateFields fields) {
         base = fields.value("base", base, Position::toValue, Position::of);
@@ -392,8 +415,8 @@ public final class ReplicaLog {
         lastTicket = fields.number("lastTicket", lastTicket);
         durableTicket = fields.number("durableTicket", durableTicket);
         String saved = fields.text("standing", status == null ? "" : status.name());
-        status = saved.isEmpty() ? null : ReplicaStart.valueOf(saved);
-        // saved only if there was one, so that recorded runs keep their fingerprints
+        status = saved.isEmpty() ? null : VotingStatus.valueOf(saved);
+        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         copy = fields.optional("copy", copy != 0) ? fields.number("copy", copy) : 0;
         if (fields.saving() && entries.size() > SAVED_ENTRIES) {
             fields.value("last", lastPosition(), Position::toValue, Position::of);
@@ -416,7 +439,11 @@ public final class ReplicaLog {
         }
     }
 
-    /** @param late the tickets of the last entries, which are not durable yet */
+    /**
+     * Replaces all entries with those of a saved state.
+     *
+     * @param late the write tickets of the last entries, which are not durable yet
+     */
     private void restore(List<Entry> all, List<Long> late) {
         entries.clear();
         bytes = 0;

@@ -3,13 +3,13 @@ package dev.regente.sales.replica;
 import java.util.List;
 
 /**
- * A message between replicas. Each carries the term it belongs to, but no identity of a process: a restarted
- * coordinator never continues its term, so nothing counts answers to an earlier process, and a voter answers only with
- * what a restart preserves.
+ * A message between replicas. Each message carries its term, but does not identify the sending process. That is safe
+ * because a restarted coordinator never continues its old term, so it ignores replies to its earlier process, and
+ * because a voter reports only state that survives a restart.
  */
 public sealed interface ReplicaMessage {
 
-    /** The coordinator's term. */
+    /** Returns the coordinator's term. */
     long term();
 
     /** Coordinator to voter: promise to follow no smaller term from now on, and report where your log ends. */
@@ -22,10 +22,10 @@ public sealed interface ReplicaMessage {
     record Refused(long term, long promised) implements ReplicaMessage {}
 
     /**
-     * Coordinator to the best promised voter: requests entries.
+     * Coordinator to the voter with the most up-to-date log: requests entries.
      *
-     * @param after the coordinator's entry that they follow
-     * @param upTo the position that the voter promised
+     * @param after the position in the coordinator's log that the entries should follow
+     * @param upTo the last position that the voter reported with its promise
      */
     record Fetch(long term, Position after, Position upTo) implements ReplicaMessage {}
 
@@ -46,8 +46,8 @@ public sealed interface ReplicaMessage {
     record FetchCompacted(long term, Position base) implements ReplicaMessage {}
 
     /**
-     * Coordinator to follower: the coordinator's log no longer has what the follower lacks, which must fetch a snapshot
-     * of {@code base} or later. Contains no state itself, and replaces a heartbeat.
+     * Coordinator to follower: the entries that the follower lacks were compacted, so it must fetch a snapshot that
+     * reaches {@code base} or later. The message carries no data, and is sent instead of a heartbeat.
      *
      * @param commit the coordinator's commit index
      * @param round as in {@link Append}
@@ -55,16 +55,18 @@ public sealed interface ReplicaMessage {
     record Install(long term, Position base, long commit, long round) implements ReplicaMessage {}
 
     /**
-     * Learner to all: its disk is new or returned from an older copy, so what it had acknowledged before is void. Asks
-     * where the logs end. Has no term.
+     * Learner to all voters: asks where their logs end. It also tells them that the learner's disk is new or was
+     * restored from an older copy, so its earlier acknowledgements no longer count. The message has no real term.
      *
-     * @param nonce identifies this process of this disk. From {@link #WANTS_POSITION} on, the answer is followed by a
-     *     {@link Promised} with the nonce instead of a term, which contains the end of the sender's log. Nodes of earlier
-     *     versions send smaller nonces, or ignore that message
-     * @param waits whether the learner has all answers, and waits for an entry after them
+     * @param nonce identifies this attempt to catch up. If it is at least {@link #WANTS_POSITION}, the reply is
+     *     followed by a {@link Promised} that carries the nonce in place of a term, and the last position of the
+     *     voter's log. Nodes of earlier releases send smaller nonces and ignore that extra message
+     * @param waits whether the learner already has all replies, and now waits for a newer entry
      */
     record LogEndRequest(long nonce, boolean waits) implements ReplicaMessage {
-        /** Higher than every term. */
+        /**
+         * The smallest nonce that asks for a full position. It is higher than any term, so the two cannot be confused.
+         */
         static final long WANTS_POSITION = (1L << 62) + 1;
 
         @Override
@@ -74,10 +76,10 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * The answer to a learner. With the nonce 0 it is a reminder, which earlier versions ignore: the log of the receiver had at least
-     * {@code last} entries.
+     * Voter to learner: the reply to a {@link LogEndRequest}. With the nonce 0 it is instead a reminder that the
+     * receiver's log once had at least {@code last} entries. Earlier releases ignore reminders.
      *
-     * @param last the end of the sender's log
+     * @param last the last index of the sender's log
      * @param votes whether the sender votes
      */
     record LogEndReply(long nonce, long last, long promised, boolean votes) implements ReplicaMessage {
@@ -96,7 +98,7 @@ public sealed interface ReplicaMessage {
      * Coordinator to follower: entries that follow {@code previous} in the log. Without entries it is a heartbeat.
      *
      * @param commit the coordinator's commit index
-     * @param round confirms reads: the answer repeats it
+     * @param round the number of the heartbeat round; the reply echoes it, which confirms reads
      */
     record Append(long term, Position previous, List<Entry> entries, long commit, long round)
             implements ReplicaMessage {
@@ -106,12 +108,13 @@ public sealed interface ReplicaMessage {
     }
 
     /**
-     * Follower to coordinator: the state of its log.
+     * Follower to coordinator: acknowledges an {@link Append}.
      *
-     * @param durable the index up to which its log is durable and equals the coordinator's: counts as a copy
-     * @param compared the index up to which its log equals the coordinator's
-     * @param commit the commit index that it knows
-     * @param round the newest read round that it received
+     * @param durable the index up to which the follower's log equals the coordinator's and is on disk; only this counts
+     *     towards a commit
+     * @param compared the index up to which the follower's log equals the coordinator's
+     * @param commit the follower's commit index
+     * @param round the newest heartbeat round that the follower received
      */
     record Ack(long term, long durable, long compared, long commit, long round) implements ReplicaMessage {}
 

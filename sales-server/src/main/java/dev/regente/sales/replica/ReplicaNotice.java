@@ -4,50 +4,55 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Value;
 
-/** An event that the replica publishes on its own node; first those for the server, then those for the election. */
+/** An event that the replica publishes to the server or the election on its own node. */
 public sealed interface ReplicaNotice extends Notice {
 
-    /** This node has adopted the best log and committed its opening entry, and accepts proposals under this token. */
+    /**
+     * This node has brought its log up to date and committed its opening entry. It now accepts proposals under this
+     * token.
+     */
     record Serving(long token) implements ReplicaNotice {}
 
-    /** The lead with this token has ended, or never began; proposals are refused. */
+    /** The leadership with this token has ended, or never began. Proposals are refused. */
     record NotServing(long token, String reason) implements ReplicaNotice {}
 
     /**
-     * An entry is committed for ever. Published on every node in index order, without gaps and, within one process,
-     * without repeats; and only once it is durable here, so that the application is never ahead of the journal.
+     * An entry is committed. Every node publishes the entries in index order, without gaps, and without repeats within
+     * one process. An entry is published only after it is durable on this node, so the application is never ahead of
+     * the journal.
      *
-     * @param payload empty for an opening entry, which the application only counts
-     * @param ownRequest the request of {@link ReplicaAsk.Propose} if this process proposed it and still waits; else 0
+     * @param payload empty for an opening entry, which only advances the application's index
+     * @param ownRequest the request number of the {@link ReplicaAsk.Propose} if this process proposed the entry and
+     *     still waits for it; otherwise 0
      */
     record Committed(long index, long term, Value.Bytes payload, long ownRequest) implements ReplicaNotice {}
 
     /**
-     * This node led at some moment after the request. The entries up to this index, all of them published, include
-     * everything acknowledged before the request.
+     * This node was the leader at some moment after the read was requested. The entries up to this index are published,
+     * and include everything that was acknowledged before the request.
      */
     record ReadConfirmed(long request, long index) implements ReplicaNotice {}
 
     /**
      * A proposal or a read failed.
      *
-     * @param surelyNotDone true: it never took effect and never will. False: it was written, and a later coordinator
-     *     may yet commit it from a copy
+     * @param surelyNotDone true if the request never took effect and never will; false if the entry was written, so
+     *     that a later coordinator may still commit it
      */
     record RequestRefused(long request, boolean surelyNotDone, String reason) implements ReplicaNotice {}
 
     /**
-     * The application must install a snapshot of that node's state, of {@code base} or later, then send
-     * {@link ReplicaAsk.Installed}. Repeated until then.
+     * The application must install a snapshot from the given node that reaches {@code base} or later, and then send
+     * {@link ReplicaAsk.Installed}. The notice is repeated until it does.
      */
     record SnapshotNeeded(NodeId from, Position base) implements ReplicaNotice {}
 
     /**
-     * This node has committed entries that the other nodes lack, because they continued from an older copy of a disk. It
-     * takes no part any more, so that its entries are not overwritten. Published once in a process.
+     * This node has committed entries that the other nodes lack, because they continued from an older copy of a disk.
+     * The node stops participating so that its entries are not overwritten. Published once per process.
      *
      * @param from the node whose log differs
-     * @param first an index at which it differs
+     * @param first an index at which the logs differ
      * @param last the last committed index of this node
      */
     record Contradicted(NodeId from, long first, long last) implements ReplicaNotice {}
@@ -58,32 +63,35 @@ public sealed interface ReplicaNotice extends Notice {
     /** The target has the coordinator's whole log, all of it committed. Proposals are still refused. */
     record HandOffReady(NodeId target) implements ReplicaNotice {}
 
-    /** The hand-off was not ready or not used until its timeout. Proposals are accepted again if this node serves. */
+    /** The leadership transfer timed out or was cancelled. Proposals are accepted again if this node still serves. */
     record HandOffAbandoned(NodeId target, String reason) implements ReplicaNotice {}
 
     /** A node has promised this term, so the election must use a higher one. */
     record TermFloor(long term) implements ReplicaNotice {}
 
-    /** Whether this node may be elected. Published at changes; a node is eligible at first. */
+    /** Reports a change in whether this node may be elected. A node is eligible until it reports otherwise. */
     record Eligible(boolean eligible, String reason) implements ReplicaNotice {
-        /** The reason when the journal failed: the replica takes part in nothing until it is restarted. */
+        /** The reason code for a failed journal write. The replica stops participating until it is restarted. */
         public static final String CANNOT_WRITE = "cannot-write";
-        /** The reason when the disk returned from an older copy, and the node does not vote yet. */
+        /**
+         * The reason code for a disk that was restored from an older copy. The node does not vote until it has caught
+         * up.
+         */
         public static final String RETURNED = "returned-from-copy";
-        /** The reason when this node has entries that the others lack. */
+        /** The reason code for a node that has committed entries that the other nodes lack. */
         public static final String CONTRADICTED = "has-entries-that-others-lack";
     }
 
-    /** This node should give up its lead, and not try to lead for {@code durationNanos}. */
+    /** This node should step down, and stay out of elections for {@code durationNanos}. */
     record StepDown(long durationNanos, String reason) implements ReplicaNotice {}
 
     /**
-     * A follower received a message of its coordinator. Once {@code commit} is applied, a read here is only as old as
-     * this moment plus the message's delay.
+     * A follower received a message from its coordinator. Once {@code commit} is applied, the follower's data is at
+     * least as fresh as the moment when that message was sent.
      *
      * @param commit the coordinator's commit index when it sent the message
      * @param last the last index of this node's log
-     * @param atNanos by this node's monotonic clock
+     * @param atNanos the time of arrival, by this node's monotonic clock
      */
     record LeaderHeard(NodeId leader, long term, long commit, long last, long atNanos) implements ReplicaNotice {}
 }

@@ -1,33 +1,36 @@
 package dev.regente.sales.replica;
 
 /**
- * The rules that protect acknowledged entries. Tests and labs build a kernel without one of them, and see a checker
- * detect it; a server never does.
+ * The safety rules that protect acknowledged entries. Tests and labs switch off one rule to show that a checker detects
+ * the resulting loss. A server always enforces all of them.
  */
 public enum ReplicaRule {
     /** An entry is committed only when a majority has it. */
     ACK_AFTER_MAJORITY,
-    /** A copy counts only when it and all entries before it are durable. */
+    /** A node counts towards an entry's majority only when that entry and all earlier ones are on its disk. */
     COPY_DURABLE_BEFORE_COUNTED,
-    /** A coordinator first adopts the best log of a majority that promised. */
+    /** Before it serves, a coordinator copies the most up-to-date log among a majority that promised its term. */
     ADOPT_BEFORE_SERVING,
-    /** The better log has the higher last term; the length decides only between equal terms. */
+    /** The more up-to-date log has the higher last term; the length decides only between equal terms. */
     COMPARE_LAST_TERM_FIRST,
-    /** A coordinator commits only entries of its own term by counting copies. */
+    /** A coordinator commits by majority only entries of its own term. Older entries are committed along with them. */
     COMMIT_ONLY_OWN_TERM,
-    /** A follower refuses a term smaller than its promise. */
+    /** A follower refuses messages from a term below the one it has promised. */
     REFUSE_SMALLER_TERM,
-    /** The position in a promise is read after the promise takes effect. */
+    /** A voter reads the log position that it reports only after its promise has taken effect. */
     POSITION_AFTER_PROMISE,
-    /** A coordinator that promises a higher term stops acting in its own. */
+    /** A coordinator that promises a higher term to another node stops leading its own term. */
     OWN_PROMISE_BINDS,
-    /** A source is used only while its promise is for the coordinator's term, and up to the promised position. */
+    /**
+     * A voter lets a coordinator copy entries only while its promise to that coordinator holds, and only up to the
+     * position it reported.
+     */
     FETCH_ONLY_WHILE_PROMISED,
-    /** A failed source no longer counts in the majority that promised. */
+    /** If copying from a voter fails, that voter's promise no longer counts towards the majority. */
     FAILED_SOURCE_LEAVES,
     /** A restarted coordinator does not continue its term. */
     RESTART_ENDS_TERM,
-    /** A follower accepts a commit index only up to where its log was compared equal in this term. */
+    /** A follower advances its commit index only as far as its log is known to match the current coordinator's. */
     FOLLOWER_COMMIT_COMPARED,
     /** A log is truncated only from the first entry with a different term. */
     CUT_AT_FIRST_DIFFERENCE,
@@ -35,10 +38,16 @@ public enum ReplicaRule {
     COMPACTION_KEEPS_POSITION,
     /** A compaction drops only entries known to be committed. */
     COMPACT_ONLY_COMMITTED,
-    /** A disk that returned from an older copy does not vote until its log is as new as all others. */
+    /** A node whose disk was restored from an older copy does not vote until its log is as up to date as all others. */
     RETURNED_DISK_LEARNS,
-    /** A coordinator tells a follower that lacks entries it had acknowledged, and counts them no more. */
+    /**
+     * When a follower lacks entries that it had acknowledged, the coordinator tells it so and discards those
+     * acknowledgements.
+     */
     COORDINATOR_REMEMBERS,
-    /** The members change only while the coordinator serves, and when a majority of the present voters has all that is committed. */
+    /**
+     * The membership changes only while the coordinator serves and a majority of the current voters has every committed
+     * entry.
+     */
     LOG_BEFORE_MEMBERS
 }

@@ -42,10 +42,10 @@ final class ReplicaState {
     final ArrayDeque<Proposal> proposals = new ArrayDeque<>();
     /** All other voters, in the order of the roster. */
     List<NodeId> others;
-    /** Whether the members were changed since the start. */
+    /** Whether the membership has changed since this process started. */
     private boolean hasNewMembers;
 
-    /** The host of the current event; not valid after it. */
+    /** The host of the event being handled. It must not be used after the event. */
     Host<ReplicaMessage> host;
 
     private final Set<ReplicaRule> removed;
@@ -80,29 +80,29 @@ final class ReplicaState {
         this.removed = removed;
         this.commit = appliedIndex;
         this.published = appliedIndex;
-        findOthers();
+        updateOtherVoters();
     }
 
-    private void findOthers() {
+    private void updateOtherVoters() {
         others = roster.voters().stream().filter(voter -> !voter.equals(self)).toList();
     }
 
     void setMembers(Roster members) {
         roster = members;
         hasNewMembers = true;
-        findOthers();
+        updateOtherVoters();
     }
 
     boolean enforces(ReplicaRule rule) {
         return !removed.contains(rule);
     }
 
-    /** The known commit index. It may be ahead of what is durable here, and so of what was published. */
+    /** Returns the known commit index. It may be ahead of what is durable here, and so of what was published. */
     long commit() {
         return commit;
     }
 
-    /** The index of the last entry published as committed. */
+    /** Returns the index of the last entry published as committed. */
     long published() {
         return published;
     }
@@ -116,11 +116,12 @@ final class ReplicaState {
     }
 
     /**
-     * Whether the log of a coordinator, or of a node to copy from, lacks an entry that is committed here. No fault that
-     * disks survive leads to this. This node then takes no part any more: it may have the only copy. Only a kernel
-     * without one of its rules fails instead, as that is what the rule prevents.
+     * Checks another node's entries against the entries committed here, and returns whether they conflict. A conflict
+     * is possible only after a disk has lost data. This node then stops participating, because it may have the only
+     * copy of its entries. If a safety rule is switched off, a conflict fails an invariant instead, which is how tests
+     * detect the missing rule.
      */
-    boolean contradicts(NodeId from, Position previous, List<Entry> following) {
+    boolean detectConflict(NodeId from, Position previous, List<Entry> following) {
         long first = log.firstContradiction(previous, following, commit);
         Invariant.check(
                 first == 0 || removed.isEmpty(),
@@ -140,7 +141,7 @@ final class ReplicaState {
 
     // ---- effects
 
-    /** @param details alternating names and values */
+    /** Reports a step of the protocol for traces and logs. The details are alternating names and values. */
     void explain(String key, Object... details) {
         host.explain(Explanation.of(key, details));
     }
@@ -155,12 +156,12 @@ final class ReplicaState {
         explain("request-refused", "request", request, "outcome", outcome, "reason", reason);
     }
 
-    /** Asks the election to end this node's lead, and not to elect it for a while. */
+    /** Asks the election to end this node's leadership, and not to elect it for a while. */
     void stepDown(String reason) {
         host.publish(new ReplicaNotice.StepDown(config.timing().stepDown(), reason));
     }
 
-    /** Reports a promised term to the election, once. */
+    /** Tells the election that new tokens must exceed this term, unless it was already told. */
     void reportTermFloor(long term) {
         if (term > reportedFloor) {
             reportedFloor = term;
@@ -192,7 +193,7 @@ final class ReplicaState {
 
     // ---- compaction and snapshots
 
-    /** Whether the application needs a snapshot, as it lacks entries that the log no longer has. */
+    /** Returns whether the application needs a snapshot, as it lacks entries that the log no longer has. */
     boolean needsSnapshot() {
         return published < log.base().index();
     }
@@ -200,7 +201,7 @@ final class ReplicaState {
     void compact(long durableIndex) {
         long limit =
                 enforces(ReplicaRule.COMPACT_ONLY_COMMITTED) ? Math.min(durableIndex, published) : log.durableIndex();
-        long index = log.compactable(limit, config.limits());
+        long index = log.compactableIndex(limit, config.limits());
         if (index > log.base().index()) {
             log.compact(index, enforces(ReplicaRule.COMPACTION_KEEPS_POSITION), host);
             explain("compacted", "base", log.base(), "bytes", log.bytes());
@@ -208,7 +209,9 @@ final class ReplicaState {
         }
     }
 
-    /** Continues after a snapshot that the application has installed; false if it brought nothing new. */
+    /**
+     * Continues after a snapshot that the application has installed. Returns false if the snapshot is too old to help.
+     */
     boolean install(Position position) {
         if (position.index() <= published) {
             explain("ignored-installed", "position", position, "published", published);
@@ -232,12 +235,12 @@ final class ReplicaState {
 
     // ---- eligibility
 
-    void started() {
-        // a snapshot was installed, but the process ended before the journal recorded that
+    void onStarted() {
+        // A snapshot was installed, but the process exited before the journal recorded that.
         if (installed.index() > log.base().index() && !log.contains(installed)) {
             log.install(installed, host);
         }
-        // a log has no entry above its promise, but a state restored by an operator comes without one
+        // The promised term must cover every entry, but a database restored from a backup comes without a promise.
         if (log.promised() < installed.term()) {
             log.promise(installed.term(), host);
         }
@@ -251,7 +254,7 @@ final class ReplicaState {
                         + ": what lies in the data directory is not of one moment; move it away and replace the node");
     }
 
-    void writeFailed(String reason) {
+    void onWriteFailed(String reason) {
         broken = true;
         explain("journal-broken", "reason", reason);
         host.stopTimer(WRITE);
@@ -259,8 +262,11 @@ final class ReplicaState {
         stepDown(ReplicaNotice.Eligible.CANNOT_WRITE);
     }
 
-    /** Times the newest write, and starts again when that is durable. Called after every event. */
-    void timeWrites() {
+    /**
+     * Starts the write timeout for the newest pending write once the previously timed one is durable. Called after
+     * every event.
+     */
+    void updateWriteTimeout() {
         if (broken || (timedTicket >= 0 && timedTicket > log.durableTicket())) {
             return;
         }
@@ -276,7 +282,7 @@ final class ReplicaState {
         }
     }
 
-    /** Handles the timer of writes, which marks the disk as too slow to lead; false if this is another timer. */
+    /** Marks the disk as too slow for a leader if the write timeout fired. Returns false for any other timer. */
     boolean onWriteTimeout(String timer) {
         if (!timer.equals(WRITE)) {
             return false;
@@ -286,7 +292,7 @@ final class ReplicaState {
         return true;
     }
 
-    /** Compares the log with a coordinator's commit index, to find out whether this node is too far behind to lead. */
+    /** Marks this node as ineligible while its log is far behind the coordinator's commit index. */
     void checkLag(long leaderCommit) {
         long missing = leaderCommit - log.lastIndex();
         boolean isFar = missing > config.limits().farBehind() || needsSnapshot();
@@ -296,7 +302,10 @@ final class ReplicaState {
         }
     }
 
-    /** Handles the timeout without a coordinator, when even a log far behind may be the best; else false. */
+    /**
+     * Makes a lagging node eligible again when no coordinator has been heard for a while, because its log may be the
+     * best one left. Returns false for any other timer.
+     */
     boolean onSilence(String timer) {
         if (!timer.equals(SILENCE)) {
             return false;
@@ -327,17 +336,17 @@ final class ReplicaState {
 
     void fields(StateFields state) {
         state.part("journal", log::fields);
-        // saved only if they were changed, so that recorded runs keep their fingerprints
+        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         hasNewMembers = state.optional("members", hasNewMembers);
         if (hasNewMembers) {
             roster = state.value("members", roster, Roster::toValue, Roster::fromValue);
-            findOthers();
+            updateOtherVoters();
         }
         commit = state.number("commit", commit);
         published = state.number("published", published);
         reportedFloor = state.number("floorTold", reportedFloor);
         broken = state.flag("broken", broken);
-        // saved only if it is true, so that recorded runs keep their fingerprints
+        // This is saved only if it is in use, so that recorded runs keep their fingerprints.
         contradicted = state.optional("contradicted", contradicted) && state.flag("contradicted", contradicted);
         diskSlow = state.flag("diskSlow", diskSlow);
         farBehind = state.flag("farBehind", farBehind);

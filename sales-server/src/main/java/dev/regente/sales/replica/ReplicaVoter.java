@@ -7,7 +7,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
 
-/** The voter's role of a replica: promises terms, stores entries, and lets coordinators copy its log. */
+/**
+ * The voter (follower) role of a replica. It promises terms, stores the coordinator's entries, and lets a new
+ * coordinator copy its log.
+ */
 final class ReplicaVoter {
     private static final String LATE = "late-promise";
 
@@ -16,7 +19,7 @@ final class ReplicaVoter {
 
     /** The candidate that waits for the current promise to become durable; null if there is none. */
     private NodeId candidate;
-    /** Without the rule POSITION_AFTER_PROMISE: the term to promise later, with a position read too early. Else 0. */
+    /** The term of a delayed promise, or 0. Used only if the rule POSITION_AFTER_PROMISE is switched off. */
     private long lateTerm;
 
     private NodeId lateCandidate;
@@ -26,11 +29,11 @@ final class ReplicaVoter {
     private long followedTerm;
 
     private NodeId coordinator;
-    /** The index up to which the own log is known to equal the followed coordinator's. */
+    /** The index up to which this node's log is known to equal the followed coordinator's. */
     private long compared;
-    /** The newest read round answered to the followed coordinator. */
+    /** The newest heartbeat round that this node has acknowledged to its coordinator. */
     private long answeredRound;
-    /** The ticket of the last write of each message that is not acknowledged yet. */
+    /** For each message that still needs an acknowledgement, the ticket of the write that must be durable first. */
     private final ArrayDeque<Long> unacknowledged = new ArrayDeque<>();
 
     ReplicaVoter(ReplicaState state) {
@@ -48,7 +51,7 @@ final class ReplicaVoter {
         dropPendingAnswers();
     }
 
-    /** Sends no promise or acknowledgement that still waits for the disk, and stops following a coordinator. */
+    /** Discards the replies that still wait for a write, and stops following the coordinator. */
     void dropPendingAnswers() {
         candidate = null;
         forgetCoordinator();
@@ -70,7 +73,10 @@ final class ReplicaVoter {
         answerPromise();
     }
 
-    /** Without the rule POSITION_AFTER_PROMISE: reads the position now, and gives the promise when a timer fires. */
+    /**
+     * Reads the log position now but delays the promise, which is the defect that the rule POSITION_AFTER_PROMISE
+     * prevents.
+     */
     void readEarly(NodeId from, long term) {
         if (term > lateTerm) {
             lateTerm = term;
@@ -80,7 +86,7 @@ final class ReplicaVoter {
         }
     }
 
-    /** The term to promise when this timer fires; 0 if it is another timer. A higher one may be promised already. */
+    /** Returns the term of the delayed promise if this is its timer, or 0 for any other timer. */
     long lateTerm(String timer) {
         return timer.equals(LATE) ? lateTerm : 0;
     }
@@ -101,7 +107,7 @@ final class ReplicaVoter {
 
     // ---- on reception of FETCH
 
-    void fetch(NodeId from, ReplicaMessage.Fetch m) {
+    void onFetch(NodeId from, ReplicaMessage.Fetch m) {
         long upTo = m.upTo().index();
         if (state.enforces(ReplicaRule.FETCH_ONLY_WHILE_PROMISED)) {
             boolean valid = log.promised() == m.term() && log.promiseDurable();
@@ -132,8 +138,8 @@ final class ReplicaVoter {
     // ---- on reception of APPEND
 
     /** Handles entries of an accepted coordinator. The promise has already been raised to its term if needed. */
-    void append(NodeId from, ReplicaMessage.Append m) {
-        if (state.contradicts(from, m.previous(), m.entries())) {
+    void onAppend(NodeId from, ReplicaMessage.Append m) {
+        if (state.detectConflict(from, m.previous(), m.entries())) {
             return;
         }
         follow(from, m.term());
@@ -142,7 +148,7 @@ final class ReplicaVoter {
             state.host.publish(new ReplicaNotice.SnapshotNeeded(from, log.base()));
         }
         if (!log.containsOrDropped(m.previous())) {
-            mismatch(from, m);
+            sendMismatch(from, m);
         } else {
             log.store(
                     m.previous().index(),
@@ -152,10 +158,10 @@ final class ReplicaVoter {
                     state.host);
             compared = Math.max(compared, m.previous().index() + m.entries().size());
             advanceCommit(m.commit());
-            if (durable() == compared || m.round() > answeredRound) {
+            if (acknowledgeableIndex() == compared || m.round() > answeredRound) {
                 acknowledge(m.round());
             }
-            if (durable() < compared && !Objects.equals(unacknowledged.peekLast(), log.lastTicket())) {
+            if (acknowledgeableIndex() < compared && !Objects.equals(unacknowledged.peekLast(), log.lastTicket())) {
                 unacknowledged.add(log.lastTicket());
             }
         }
@@ -177,9 +183,9 @@ final class ReplicaVoter {
 
     // ---- on reception of INSTALL
 
-    /** Requests a snapshot, unless this log covers the entry after which the coordinator's log begins. */
-    void install(NodeId from, ReplicaMessage.Install m) {
-        if (state.contradicts(from, m.base(), List.of())) {
+    /** Asks the application for a snapshot, unless this log already reaches the coordinator's compaction point. */
+    void onInstall(NodeId from, ReplicaMessage.Install m) {
+        if (state.detectConflict(from, m.base(), List.of())) {
             return;
         }
         follow(from, m.term());
@@ -195,14 +201,14 @@ final class ReplicaVoter {
     }
 
     /** Acknowledges an installed snapshot: its entries are committed, so the coordinator has them too. */
-    void installed(Position position) {
+    void onSnapshotInstalled(Position position) {
         if (followedTerm > 0) {
             compared = Math.max(compared, position.index());
             acknowledge(answeredRound);
         }
     }
 
-    private void mismatch(NodeId from, ReplicaMessage.Append m) {
+    private void sendMismatch(NodeId from, ReplicaMessage.Append m) {
         long at = m.previous().index();
         Position hint = log.lastAtMost(at, m.previous().term());
         state.explain("append-mismatch", "from", from, "term", m.term(), "previous", m.previous(), "hint", hint);
@@ -215,8 +221,8 @@ final class ReplicaVoter {
         state.advanceCommit(Math.min(leaderCommit, known));
     }
 
-    /** The index up to which this node counts as a copy for the coordinator that it follows. */
-    private long durable() {
+    /** Returns the index up to which this node may acknowledge the coordinator's entries as durable. */
+    private long acknowledgeableIndex() {
         if (!state.enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED)) {
             return compared;
         }
@@ -226,10 +232,11 @@ final class ReplicaVoter {
     private void acknowledge(long round) {
         answeredRound = Math.max(answeredRound, round);
         state.host.send(
-                coordinator, new ReplicaMessage.Ack(followedTerm, durable(), compared, state.commit(), answeredRound));
+                coordinator,
+                new ReplicaMessage.Ack(followedTerm, acknowledgeableIndex(), compared, state.commit(), answeredRound));
     }
 
-    // ---- on a write become durable
+    // ---- completed writes
 
     void onDurable() {
         answerPromise();

@@ -10,23 +10,28 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** Makes the followers' logs equal to the coordinator's after its adoption has ended, and counts copies. */
+/**
+ * Replicates the coordinator's log to the followers, and tracks how far each has acknowledged it. Starts after {@link
+ * Adoption}.
+ */
 final class Replication {
     private static final String BEAT = "beat";
 
     /**
-     * The progress of one follower. While {@code probing}, it searches for the last common entry with one message
-     * at a time. Afterwards it sends up to a window of messages without waiting for answers.
+     * The replication progress of one follower. While {@code probing}, the coordinator sends one message at a time to
+     * find the last entry that both logs share. Afterwards it sends a window of messages without waiting for replies.
      */
     static final class Follower {
         final NodeId id;
-        /** Whether its copies count. Those of an observer do not. */
+        /** Whether the follower's acknowledgements count towards a majority. An observer's do not. */
         final boolean votes;
 
         long next;
-        /** The index up to which the follower's log is durable and equal. Never decreases. */
+        /** The index up to which the follower's log is durable and equal to the coordinator's. Never decreases. */
         long durable;
-        /** The index up to which the follower's log is equal. A restart of the follower may reduce it. */
+        /**
+         * The index up to which the follower's log equals the coordinator's. A restart of the follower may reduce it.
+         */
         long compared;
 
         long commit;
@@ -35,14 +40,18 @@ final class Replication {
         boolean probing = true;
         /** The index that the current probe compares. */
         long probe;
-        /** {@code compared} at the last heartbeat: with fixed times, no progress since then counts as a loss. */
+        /**
+         * The value of {@code compared} at the last heartbeat. With fixed resends, no progress since then means that a
+         * message was lost.
+         */
         long comparedAtBeat;
         /**
-         * The first round that began after the oldest unanswered entries were sent; 0 if none is known. Its heartbeat travels behind
-         * them, so an answer to it without progress shows a loss, however long the round trip is.
+         * The first heartbeat round that began after the oldest unacknowledged entries were sent; 0 if unknown. That
+         * heartbeat travels behind the entries. If the follower answers it without progress, the entries were lost,
+         * however long the round trip is.
          */
         long lossRound;
-        /** The last index of each message not answered yet. */
+        /** The last index of each unacknowledged message. */
         final ArrayDeque<Long> inFlight = new ArrayDeque<>();
 
         Follower(NodeId id, long next, boolean votes) {
@@ -52,7 +61,7 @@ final class Replication {
             this.probe = next - 1;
         }
 
-        /** Returns to this index, and searches again for the last common entry. */
+        /** Moves the next index to send back, and starts to probe for the last shared entry again. */
         void probeFrom(long newNext) {
             next = Math.max(newNext, durable + 1);
             probe = next - 1;
@@ -60,7 +69,7 @@ final class Replication {
             inFlight.clear();
         }
 
-        void acknowledged(ReplicaMessage.Ack ack) {
+        void onAck(ReplicaMessage.Ack ack) {
             durable = Math.max(durable, ack.durable());
             compared = Math.max(compared, ack.compared());
             commit = Math.max(commit, ack.commit());
@@ -75,8 +84,8 @@ final class Replication {
             }
         }
 
-        /** Whether entries were sent that it has not acknowledged. */
-        boolean isWaiting() {
+        /** Returns whether the follower has unacknowledged entries. */
+        boolean hasUnacknowledged() {
             return next - 1 > compared;
         }
 
@@ -108,7 +117,7 @@ final class Replication {
             probing = fields.flag("probing", probing);
             probe = fields.number("probe", probe);
             comparedAtBeat = fields.number("comparedAtBeat", comparedAtBeat);
-            // saved only if set, so that recorded runs keep their fingerprints
+            // This is saved only if it is in use, so that recorded runs keep their fingerprints.
             lossRound = fields.optional("lossRound", lossRound > 0) ? fields.number("lossRound", lossRound) : 0;
             ReplicaState.numbers(fields, "inFlight", inFlight);
         }
@@ -127,23 +136,26 @@ final class Replication {
         this.log = state.log;
     }
 
-    /** Starts a term. The own log is the best of a promised majority; its opening entry is sent first. */
+    /** Starts to replicate in a new term, beginning with its opening entry. */
     void begin(long newTerm) {
         term = newTerm;
         round = 0;
         followers.clear();
-        findFollowers();
-        startBeat();
+        updateFollowers();
+        startHeartbeatTimer();
         pushAll();
     }
 
-    void membersChanged() {
-        findFollowers();
+    void onMembersChanged() {
+        updateFollowers();
         pushAll();
     }
 
-    /** Keeps the progress of present members. What a new voter acknowledged as an observer does not count: its disk may be another one. */
-    private void findFollowers() {
+    /**
+     * Updates the followers to match the members, and keeps the progress of those that stay. An observer that becomes a
+     * voter starts from scratch, because it may have acknowledged entries with another disk.
+     */
+    private void updateFollowers() {
         followers.keySet().retainAll(state.roster.ids());
         for (NodeId member : state.roster.ids()) {
             Follower known = followers.get(member);
@@ -153,8 +165,8 @@ final class Replication {
         }
     }
 
-    /** Why these members cannot replace the present ones yet; empty if they can. */
-    String whyMembersStay(Roster next) {
+    /** Returns why the membership cannot change to {@code next} yet, or an empty string if it can. */
+    String membershipChangeBlocker(Roster next) {
         if (highestOfMajority(log.durableIndex(), follower -> follower.durable) < state.commit()) {
             return "a majority of the present members must have the whole log";
         }
@@ -203,7 +215,7 @@ final class Replication {
                 && follower.canSend(state.config.limits().window())) {
             List<Entry> batch = log.slice(follower.next, log.lastIndex(), state.config.limits());
             if (follower.inFlight.isEmpty()) {
-                awaitNextRound(follower);
+                armLossDetection(follower);
             }
             send(follower, follower.next - 1, batch);
             follower.next += batch.size();
@@ -211,7 +223,7 @@ final class Replication {
         }
     }
 
-    private void awaitNextRound(Follower follower) {
+    private void armLossDetection(Follower follower) {
         if (!state.config.fixedResend()) {
             follower.lossRound = round + 1;
         }
@@ -222,7 +234,7 @@ final class Replication {
                 follower.id, new ReplicaMessage.Append(term, log.position(previous), batch, state.commit(), round));
     }
 
-    private void heartbeat(Follower follower) {
+    private void sendHeartbeat(Follower follower) {
         if (follower.next <= log.base().index()) {
             state.host.send(follower.id, new ReplicaMessage.Install(term, log.base(), state.commit(), round));
             return;
@@ -232,47 +244,49 @@ final class Replication {
     }
 
     /** Starts a new round: heartbeats that every follower answers at once. */
-    long newRound() {
+    long startRound() {
         round++;
-        followers.values().forEach(this::heartbeat);
+        followers.values().forEach(this::sendHeartbeat);
         return round;
     }
 
-    private void startBeat() {
+    private void startHeartbeatTimer() {
         state.startTimer(BEAT, state.config.timing().beat());
     }
 
-    /** Sends heartbeats, whose answers show lost entries. */
+    /** Sends heartbeats, whose replies reveal lost entries. Returns false for any other timer. */
     boolean onTimer(String timer) {
         if (!timer.equals(BEAT)) {
             return false;
         }
         for (Follower follower : followers.values()) {
-            if (state.config.fixedResend() && follower.isWaiting() && follower.compared == follower.comparedAtBeat) {
+            if (state.config.fixedResend()
+                    && follower.hasUnacknowledged()
+                    && follower.compared == follower.comparedAtBeat) {
                 follower.resend();
             }
             follower.comparedAtBeat = follower.compared;
         }
-        newRound();
-        startBeat();
+        startRound();
+        startHeartbeatTimer();
         return true;
     }
 
-    // ---- on answers
+    // ---- replies
 
     /** Handles an answer to entries or a heartbeat; false if it is another message. */
     boolean onAnswer(NodeId from, ReplicaMessage message) {
         if (message instanceof ReplicaMessage.Ack ack) {
-            acknowledged(from, ack);
+            onAck(from, ack);
         } else if (message instanceof ReplicaMessage.Mismatch mismatch) {
-            mismatch(from, mismatch);
+            onMismatch(from, mismatch);
         } else {
             return false;
         }
         return true;
     }
 
-    private void acknowledged(NodeId from, ReplicaMessage.Ack m) {
+    private void onAck(NodeId from, ReplicaMessage.Ack m) {
         long last = log.lastIndex();
         if (m.durable() > m.compared() || m.compared() > last || m.round() > round) {
             state.explain(
@@ -289,16 +303,16 @@ final class Replication {
         }
         Follower follower = followers.get(from);
         if (m.compared() > follower.compared) {
-            awaitNextRound(follower);
+            armLossDetection(follower);
         }
-        follower.acknowledged(m);
-        if (follower.isWaiting() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
+        follower.onAck(m);
+        if (follower.hasUnacknowledged() && follower.lossRound > 0 && follower.round >= follower.lossRound) {
             follower.resend();
         }
         push(follower);
     }
 
-    private void mismatch(NodeId from, ReplicaMessage.Mismatch m) {
+    private void onMismatch(NodeId from, ReplicaMessage.Mismatch m) {
         Follower follower = followers.get(from);
         if (hasForgotten(follower, m) && state.enforces(ReplicaRule.COORDINATOR_REMEMBERS)) {
             remind(follower);
@@ -311,7 +325,7 @@ final class Replication {
             state.explain("ignored-late-answer", "from", from, "answer", "append-mismatch");
             return;
         }
-        // entries below the base can no longer be compared: then only a snapshot helps
+        // Compacted entries cannot be compared, so a follower that needs them will be told to fetch a snapshot.
         long common = Math.min(
                 at - 1,
                 m.hint().index() < log.base().index()
@@ -322,22 +336,28 @@ final class Replication {
         push(follower);
     }
 
-    /** Whether a follower lacks what it had acknowledged. The round shows that it sent this after its acknowledgement. */
+    /**
+     * Returns whether a follower lacks entries that it had acknowledged. The round number proves that the mismatch was
+     * sent after the acknowledgement.
+     */
     private static boolean hasForgotten(Follower follower, ReplicaMessage.Mismatch m) {
         return m.previous().index() <= follower.durable && m.round() > follower.round;
     }
 
-    /** Tells a follower what it had acknowledged, and counts its copies anew. */
+    /** Tells a follower what it had acknowledged, and resets its progress. */
     private void remind(Follower follower) {
         state.explain("returned-disk", "of", follower.id, "hadAcknowledged", follower.durable);
         state.host.send(follower.id, ReplicaMessage.LogEndReply.reminder(follower.durable));
         onNewDisk(follower.id);
     }
 
-    // ---- counting
+    // ---- majorities
 
-    /** The highest index that a majority holds durably, if it may be committed by counting; else 0. */
-    long committable() {
+    /**
+     * Returns the highest index that a majority has on disk, or 0 if that entry is compacted or belongs to an older
+     * term.
+     */
+    long committableIndex() {
         long own = state.enforces(ReplicaRule.COPY_DURABLE_BEFORE_COUNTED) ? log.durableIndex() : log.lastIndex();
         long index = state.enforces(ReplicaRule.ACK_AFTER_MAJORITY)
                 ? highestOfMajority(own, follower -> follower.durable)
@@ -348,7 +368,7 @@ final class Replication {
         return log.term(index) == term || !state.enforces(ReplicaRule.COMMIT_ONLY_OWN_TERM) ? index : 0;
     }
 
-    /** The newest round that a majority answered, including this node. */
+    /** Returns the newest round that a majority answered, including this node. */
     long confirmedRound() {
         return highestOfMajority(round, follower -> follower.round);
     }

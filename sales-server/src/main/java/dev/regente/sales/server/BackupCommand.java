@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         header = "Writes a backup of a node, which may be running.",
         description = "Writes a consistent copy of a node's state into a file; the node may go on with its work.",
         footer = {"", "Exit codes: 0 written, 1 not written, 2 the command line is wrong."})
-final class BackupCommand extends StateCommand {
+final class BackupCommand extends DataFileCommand {
     @Option(names = "--data", required = true, paramLabel = "DIR", description = "The directory of the node.")
     private Path data;
 
@@ -25,22 +25,22 @@ final class BackupCommand extends StateCommand {
     @Override
     public Integer call() {
         Path file = data.resolve("sales.db");
-        Optional<String> unreadable = whyUnreadable(file);
+        Optional<String> unreadable = unreadableReason(file);
         if (unreadable.isPresent()) {
-            return refused(unreadable.get() + "; --data is the directory of a node, and only its user may read it");
+            return usageError(unreadable.get() + "; --data is the directory of a node, and only its user may read it");
         }
         if (Files.exists(target)) {
-            return refused(target + " exists already: choose another file");
+            return usageError(target + " exists already: choose another file");
         }
         try {
             RestoredCluster members = RestoredCluster.ofNode(data);
-            long index = StateCopy.of(file, target).index();
-            StateCopy.noteMembers(target, members.text());
-            return done("the state up to entry " + index + " is in " + target);
+            long index = StateCopy.create(file, target).index();
+            StateCopy.writeMembers(target, members.text());
+            return printResult("the state up to entry " + index + " is in " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
-            return failed(e.getMessage());
+            return failure(e.getMessage());
         } catch (IOException e) {
-            return failed("cannot read the members in " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot read the members in " + data + ": " + DatabaseException.reason(e));
         }
     }
 }

@@ -8,26 +8,28 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The wall clock of this machine, corrected while it is off by the word of the cluster. So a coordinator whose clock is wrong dates
- * sales and ends sessions like the other nodes. Thread-safe.
+ * This machine's wall clock, corrected by its offset from the cluster's time when that offset is too large. A
+ * coordinator with a wrong clock therefore still dates sales and expires sessions like the other nodes. Thread-safe.
  */
 final class CorrectedClock extends Clock {
-    /** Nodes compare their clocks less often than sales are recorded. */
-    private static final long HOLDS_NANOS = 1_000_000_000L;
-    /** The machine's clock was set if it moved this much more or less than the monotonic clock. */
-    private static final long SET_MILLIS = 20;
+    /** How long a correction is cached. Nodes compare their clocks far less often than they record sales. */
+    private static final long CACHE_NANOS = 1_000_000_000L;
+    /**
+     * If the wall clock moves this much more or less than the monotonic clock, it was set, and the cache is discarded.
+     */
+    private static final long CLOCK_STEP_MILLIS = 20;
 
     private final Clock machine;
     private final LongSupplier nanos;
     private final Supplier<Duration> correction;
-    /** Null before the first question. */
-    private volatile Known last;
+    /** The cached correction; null before the clock is first read. */
+    private volatile CachedCorrection last;
 
-    /** A correction, and when it was asked for. */
-    private record Known(Duration correction, long wallMillis, long nanos) {
-        boolean holds(long wallNow, long nanosNow) {
+    /** A correction, with the readings of both clocks when it was fetched. */
+    private record CachedCorrection(Duration correction, long wallMillis, long nanos) {
+        boolean isValidAt(long wallNow, long nanosNow) {
             long passed = nanosNow - nanos;
-            return passed < HOLDS_NANOS && Math.abs(wallNow - wallMillis - passed / 1_000_000) < SET_MILLIS;
+            return passed < CACHE_NANOS && Math.abs(wallNow - wallMillis - passed / 1_000_000) < CLOCK_STEP_MILLIS;
         }
     }
 
@@ -35,8 +37,8 @@ final class CorrectedClock extends Clock {
      * Creates a clock.
      *
      * @param nanos the monotonic clock
-     * @param correction by how much the machine's clock is ahead at this moment; zero if it is not off, as far as known. It is asked
-     *     once a second, and when the machine's clock was set.
+     * @param correction returns how far the machine's clock is ahead of the cluster, or zero if it is not known to be
+     *     wrong. It is called at most once a second, and after the machine's clock was set
      */
     CorrectedClock(Clock machine, LongSupplier nanos, Supplier<Duration> correction) {
         this.machine = machine;
@@ -58,9 +60,9 @@ final class CorrectedClock extends Clock {
     public Instant instant() {
         Instant now = machine.instant();
         long moment = nanos.getAsLong();
-        Known known = last;
-        if (known == null || !known.holds(now.toEpochMilli(), moment)) {
-            known = new Known(correction.get(), now.toEpochMilli(), moment);
+        CachedCorrection known = last;
+        if (known == null || !known.isValidAt(now.toEpochMilli(), moment)) {
+            known = new CachedCorrection(correction.get(), now.toEpochMilli(), moment);
             last = known;
         }
         return now.minus(known.correction);

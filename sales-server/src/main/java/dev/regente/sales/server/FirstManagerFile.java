@@ -27,7 +27,7 @@ final class FirstManagerFile {
     void write(Command.FirstManager command) throws IOException {
         Path parent = file.getParent();
         PrivateFiles.createDirectories(parent);
-        // readable by its owner alone
+        // A temporary file is readable only by its owner.
         Path draft = Files.createTempFile(parent, "first-manager", ".tmp");
         try {
             Files.write(draft, CommandCodec.encode(command).toArray());

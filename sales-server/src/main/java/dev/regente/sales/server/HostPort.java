@@ -28,21 +28,21 @@ public record HostPort(String host, int port) {
     }
 
     /**
-     * Whether only this machine can reach the host.
+     * Returns whether only this machine can reach the host.
      *
-     * @param option is named in errors
+     * @param option the command-line option to name in error messages
      * @throws UncheckedIOException if the host name is unknown now; it may be known later
      */
     boolean isLoopback(String option) {
         return resolved(option).isLoopbackAddress();
     }
 
-    /** Whether the host means all addresses of this machine, and so is no address to connect to. */
+    /** Returns whether the host is a wildcard address such as {@code 0.0.0.0}, which clients cannot connect to. */
     boolean isWildcard() {
         return resolved("--http").isAnyLocalAddress();
     }
 
-    /** Whether a URL can name the host. Some names that resolve, such as {@code sales_1}, are not allowed there. */
+    /** Returns whether the host is valid in a URL. Some names that resolve, such as {@code sales_1}, are not. */
     boolean isUrlHost() {
         try {
             return new URI(url("http", port)).getHost() != null;
@@ -60,7 +60,7 @@ public record HostPort(String host, int port) {
         }
     }
 
-    /** The URL of this host with the actual port. */
+    /** Returns the URL of this host with the actual port. */
     String url(String scheme, int chosenPort) {
         return scheme + "://" + (host.indexOf(':') >= 0 ? "[" + host + "]" : host) + ":" + chosenPort;
     }

@@ -10,7 +10,7 @@ import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.Passwords;
+import dev.regente.sales.http.PasswordHasher;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.NodeLog;
 import dev.regente.sales.log.Threads;
@@ -24,8 +24,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The background thread of a node. It submits an operator's request for a first manager, and fills an empty system with
- * sample data. It repeats each task until the node's own state shows the result.
+ * Runs a node's periodic background tasks. It submits an operator's request for the first manager, and loads the sample
+ * data into an empty system. Each task is retried until the node's own database shows the result.
  */
 final class Housekeeping implements AutoCloseable {
     private static final QueuedLog LOG = QueuedLog.of(Housekeeping.class).onAllThreads();
@@ -67,7 +67,7 @@ final class Housekeeping implements AutoCloseable {
     }
 
     private void run() {
-        Runnable tasks = Threads.repeatable(this::runTasks);
+        Runnable tasks = Threads.guarded(this::runTasks);
         while (!closed) {
             try {
                 wakeUps.tryAcquire(PERIOD_SECONDS, TimeUnit.SECONDS);
@@ -122,9 +122,9 @@ final class Housekeeping implements AutoCloseable {
         if (request.isEmpty()) {
             return;
         }
-        List<User> sampleManagers = sampleManagersAlone();
+        List<User> sampleManagers = sampleManagersToReplace();
         if (!sampleManagers.isEmpty()) {
-            sampleManagers.forEach(this::close);
+            sampleManagers.forEach(this::closeAccount);
         } else if (database.read(view -> view.hasManager())) {
             LOG.info("there is a manager: the operator's request is done or void");
             firstManager.delete();
@@ -137,10 +137,11 @@ final class Housekeeping implements AutoCloseable {
     }
 
     /**
-     * The sample managers whose password is the published one, if other machines reach this node and there are no other
-     * managers: the operator's manager takes their place, because nobody can log in as them.
+     * Returns the sample managers that must be closed before the operator's first manager is created. That is the case
+     * if all managers still have the published sample password and this node is reachable from other machines, because
+     * nobody can log in as them then. Otherwise returns an empty list.
      */
-    private List<User> sampleManagersAlone() {
+    private List<User> sampleManagersToReplace() {
         if (sampleLogins) {
             return List.of();
         }
@@ -149,15 +150,15 @@ final class Housekeeping implements AutoCloseable {
                 .toList();
         return managers.stream()
                         .allMatch(user -> DemoData.isLogin(user.cpf(), DemoData.PASSWORD)
-                                && Passwords.matchesNow(DemoData.PASSWORD, user.passwordHash()))
+                                && PasswordHasher.matchesBlocking(DemoData.PASSWORD, user.passwordHash()))
                 ? managers
                 : List.of();
     }
 
-    private void close(User user) {
+    private void closeAccount(User user) {
         Value.Bytes command =
                 CommandCodec.encode(new Command.CloseAccount(user.cpf(), Optional.empty(), System.currentTimeMillis()));
-        Optional<ClusterStatus.Node> old = log.status().cannotRead(CommandCodec.CLOSED_ACCOUNTS);
+        Optional<ClusterStatus.Node> old = log.status().firstVoterUnableToRead(CommandCodec.CLOSED_ACCOUNTS);
         if (old.isPresent()) {
             warnOnce("the sample manager is closed first, and node "
                     + old.get().id().number() + " does not yet understand that: run the newest version on every node");
@@ -176,7 +177,7 @@ final class Housekeeping implements AutoCloseable {
         if (!database.read(view -> view.isEmpty())) {
             demoData = false;
         } else if (log.serving()) {
-            String hash = Passwords.hashNow(Passwords.DEFAULT_COST, DemoData.PASSWORD);
+            String hash = PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, DemoData.PASSWORD);
             Command.Seed seed = DemoData.seed(hash, LocalDate.now(zone));
             LOG.info("sample data: {}; {}", submit(CommandCodec.encode(seed)), DemoData.LOGINS);
         }

@@ -14,7 +14,7 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
-/** The options of a sales server that say where and how it answers HTTP: its addresses, its certificate and its limits on requests. */
+/** The HTTP options of {@code regente server}: addresses, certificate and rate limits. */
 final class HttpOptions {
     @Option(
             names = "--http",
@@ -109,8 +109,11 @@ final class HttpOptions {
                         + " name with --advertise " + scheme() + "://HOST:PORT");
     }
 
-    /** Checks that callers can reach this node, and that nothing unencrypted leaves this machine unless {@code insecure} allows it. */
-    void checkReach(boolean encrypted, boolean insecure) {
+    /**
+     * Checks that clients can reach this node, and that no unencrypted traffic leaves this machine unless {@code
+     * insecure} is set.
+     */
+    void checkReachability(boolean encrypted, boolean insecure) {
         rejectIf(
                 !insecure && !encrypted && !address.isLoopback("--http"),
                 "--http " + address.host() + " can be reached from other machines and HTTP is"
@@ -141,7 +144,7 @@ final class HttpOptions {
                         + " proxy, or accept it with --insecure");
     }
 
-    /** Whether only this machine reaches this node, as far as the options tell. */
+    /** Returns whether only this machine reaches this node, as far as the options tell. */
     boolean isLocalOnly() {
         return address.isLoopback("--http")
                 && (advertised == null
@@ -182,7 +185,7 @@ final class HttpOptions {
         }
     }
 
-    /** The host by which clients and other nodes reach this node, without brackets. */
+    /** Returns the host by which clients and other nodes reach this node, without brackets. */
     private String publicHost() {
         String host = advertised == null ? address.host() : advertised.getHost();
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
@@ -192,12 +195,12 @@ final class HttpOptions {
         return tls().isPresent() ? "https" : "http";
     }
 
-    /** The URL on which the node listens, with the actual port. */
+    /** Returns the URL on which the node listens, with the actual port. */
     String url(int port) {
         return address.url(scheme(), port);
     }
 
-    /** The URL by which clients reach the node. */
+    /** Returns the URL by which clients reach the node. */
     URI advertised(int port) {
         return advertised != null ? advertised : URI.create(url(port));
     }

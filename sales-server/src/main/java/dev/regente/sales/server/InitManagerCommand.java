@@ -3,11 +3,11 @@ package dev.regente.sales.server;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.domain.Command.FirstManager;
 import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.domain.Texts;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.Passwords;
+import dev.regente.sales.http.PasswordHasher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -26,7 +26,7 @@ import picocli.CommandLine.ParameterException;
             "Creates the first manager. The password is the first line of standard input.",
             "Run it on the machine of any one node, before or while that runs."
         })
-final class InitManagerCommand extends StateCommand {
+final class InitManagerCommand extends DataFileCommand {
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "The node's data directory.")
     private Path data;
 
@@ -42,24 +42,24 @@ final class InitManagerCommand extends StateCommand {
     @Override
     public Integer call() {
         try {
-            String password = password();
+            String password = readPassword();
             User manager = new User(
                     Cpf.parse(cpf),
-                    Texts.name("name", name),
-                    Texts.birthYear(birthYear, LocalDate.now(java.time.ZoneId.systemDefault())),
+                    InputValidation.name("name", name),
+                    InputValidation.birthYear(birthYear, LocalDate.now(java.time.ZoneId.systemDefault())),
                     Role.MANAGER,
-                    Passwords.hashNow(Passwords.DEFAULT_COST, password));
+                    PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, password));
             new FirstManagerFile(data).write(new FirstManager(manager, System.currentTimeMillis()));
         } catch (InvalidInput e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
         } catch (IOException e) {
-            return failed("cannot write to " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot write to " + data + ": " + DatabaseException.reason(e));
         }
-        return done("The node of " + data + " will create the manager as soon as the cluster has a coordinator,"
+        return printResult("The node of " + data + " will create the manager as soon as the cluster has a coordinator,"
                 + " unless there is a manager already.");
     }
 
-    private String password() throws IOException {
+    private String readPassword() throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         String line = in.readLine();
         if (line == null || line.isEmpty()) {

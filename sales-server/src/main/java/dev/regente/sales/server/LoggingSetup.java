@@ -17,33 +17,33 @@ final class LoggingSetup {
     /** Must be called before the first logger is created. */
     static void apply() {
         if (!journalAddsTime()) {
-            property("showDateTime", "true");
-            property("dateTimeFormat", TIME);
+            setDefault("showDateTime", "true");
+            setDefault("dateTimeFormat", TIME);
         }
-        property("showThreadName", "false");
-        property("showShortLogName", "true");
-        level("org.eclipse.jetty", "warn");
-        // the server reports its failures itself
-        level("com.zaxxer.hikari", "off");
+        setDefault("showThreadName", "false");
+        setDefault("showShortLogName", "true");
+        setLevel("org.eclipse.jetty", "warn");
+        // The server logs connection failures itself.
+        setLevel("com.zaxxer.hikari", "off");
     }
 
-    private static void level(String logger, String level) {
-        property("log." + logger, level);
+    private static void setLevel(String logger, String level) {
+        setDefault("log." + logger, level);
     }
 
-    private static void property(String name, String value) {
+    private static void setDefault(String name, String value) {
         String property = "org.slf4j.simpleLogger." + name;
         if (System.getProperty(property) == null) {
             System.setProperty(property, value);
         }
     }
 
-    /** Whether systemd's journal reads the output: it adds the time itself. */
+    /** Returns whether systemd's journal reads the output: it adds the time itself. */
     private static boolean journalAddsTime() {
         return System.getenv("JOURNAL_STREAM") != null;
     }
 
-    /** The prefix for a line that is printed without a logger. */
+    /** Returns the prefix for a line that is printed without a logger. */
     static String timePrefix() {
         return journalAddsTime()
                 ? ""

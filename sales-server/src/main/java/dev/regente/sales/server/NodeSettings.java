@@ -181,7 +181,7 @@ public final class NodeSettings {
     private MemberOptions memberRights = new MemberOptions();
 
     @Option(names = "--no-rehearsal", description = "Skip the JVM warm-up: faster start, slower first failover.")
-    boolean skipRehearsal;
+    boolean skipWarmUp;
 
     @Option(
             names = "--trace",
@@ -190,7 +190,7 @@ public final class NodeSettings {
                     + " 3 files of 20 MB; regente sim view shows those of all nodes together.")
     Path trace;
 
-    /** The settings of the log. Not an option: only tests change them, to truncate the log early. */
+    /** The settings of the replicated log. They have no option; only tests change them, to compact the log early. */
     ReplicatedLog.Settings log = ReplicatedLog.Settings.DEFAULTS;
 
     /** Parses and checks options. */
@@ -209,10 +209,10 @@ public final class NodeSettings {
      * @throws java.io.UncheckedIOException if the name of this machine is unknown at this moment
      */
     void check() {
-        required("--id", id);
-        required("--peers", peers);
-        required("--http", http.address);
-        required("--data", data);
+        requireOption("--id", id);
+        requireOption("--peers", peers);
+        requireOption("--http", http.address);
+        requireOption("--data", data);
         http.checkHostName();
         rejectIf(
                 store != null && !store.startsWith("jdbc:postgresql:"),
@@ -238,7 +238,7 @@ public final class NodeSettings {
                     "--demo-address and --demo-pages are for --demo-controls and begin with http://127.0.0.1:PORT, not "
                             + address);
         }
-        http.checkReach(encrypted, security.insecure());
+        http.checkReachability(encrypted, security.insecure());
         rejectIf(
                 sessionTtl.compareTo(Duration.ofMinutes(1)) < 0 || sessionTtl.compareTo(Duration.ofDays(30)) > 0,
                 "--session-ttl is 1m to 720h");
@@ -249,14 +249,15 @@ public final class NodeSettings {
         return address.toString().matches("http://127\\.0\\.0\\.1:[0-9]{1,5}(/[A-Za-z0-9/-]*)?");
     }
 
-    private static void required(String option, Object value) {
+    private static void requireOption(String option, Object value) {
         rejectIf(value == null, "the option " + option + " is missing");
     }
 
     /**
-     * The URL of the shared database, with the password, which other users could read on the command line.
+     * Returns the URL of the shared database with the password added. The password comes from a file or the
+     * environment, because other users can read a command line.
      *
-     * @throws IllegalArgumentException if the password cannot be read, or others can read it too
+     * @throws IllegalArgumentException if the password file cannot be read, or other users can read it
      */
     String storeWithPassword() {
         String password = System.getenv("REGENTE_STORE_PASSWORD");
@@ -269,17 +270,23 @@ public final class NodeSettings {
                         + URLEncoder.encode(password, StandardCharsets.UTF_8);
     }
 
-    /** The election of this node, without the log's or other kernels. */
+    /**
+     * Returns a builder for this node's election, before the log is attached. Uses a restored backup's members where
+     * they apply.
+     */
     ElectionBuilder election() {
         Optional<RestoredCluster> restored = RestoredCluster.read(data);
         if (restored.isEmpty()) {
             return election(peers);
         }
-        return election(restored.get().replaces(options()) ? restored.get().peers() : peers)
+        return election(
+                        restored.get().overridesPeers(options())
+                                ? restored.get().peers()
+                                : peers)
                 .restored();
     }
 
-    /** The election as the options alone describe it. */
+    /** Returns the election configuration from the options alone, ignoring a restored backup. */
     ElectionConfig options() {
         return election(peers).build().config();
     }
@@ -302,7 +309,10 @@ public final class NodeSettings {
         return builder;
     }
 
-    /** By default, a returning principal takes over once it has been well for longer than failure detection takes. */
+    /**
+     * Returns the preemption policy. By default the principal takes over again once it has been healthy for longer than
+     * failure detection takes.
+     */
     private Preemption preemption() {
         if (preemption != null) {
             return preemption;
@@ -320,7 +330,7 @@ public final class NodeSettings {
         return new AccountRules(checkDigits, registration == Registration.OPEN, http.isLocalOnly());
     }
 
-    /** Who opens accounts of sellers. */
+    /** Who may create seller accounts. */
     enum Registration {
         OPEN,
         MANAGERS

@@ -76,7 +76,7 @@ final class OperatorLog implements NodeListener {
         this.onChange = onChange;
     }
 
-    /** Translates a reason code. */
+    /** Translates a reason code into text. */
     private static String describe(String reason) {
         return REASONS.getOrDefault(reason, reason.replace('-', ' '));
     }
@@ -92,7 +92,7 @@ final class OperatorLog implements NodeListener {
                         Level.WARN,
                         self + " is no longer coordinator (term " + event.term() + "): " + describe(event.reason()));
             default -> {
-                // other events do not explain a change
+                // Other events do not explain a change.
             }
         }
     }
@@ -120,7 +120,7 @@ final class OperatorLog implements NodeListener {
                             + " coordinates from now on, under term " + event.term()
                             + (event.hearsay() ? ", as other nodes say" : ""));
         } else if (previous.isPresent()) {
-            // the end of this node's own lead is already in the log
+            // The end of this node's own lead is already in the log.
             if (!stopping && !previous.get().equals(self)) {
                 log.accept(Level.WARN, self + " knows no coordinator at this moment" + suspicion);
             }
@@ -150,7 +150,7 @@ final class OperatorLog implements NodeListener {
                 "the log of " + self + (eligible ? " lets it lead: " : " keeps it from leading: ") + describe(reason));
     }
 
-    /** Why the log keeps this node from leading; empty if it does not. */
+    /** Returns why the log keeps this node from leading; empty if it does not. */
     synchronized String ineligibleReason() {
         return ineligibleReason;
     }

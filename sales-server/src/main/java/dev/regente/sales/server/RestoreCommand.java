@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code regente server restore}: starts a new cluster with the state of a backup. */
+/** {@code regente server restore}: creates a node's data directory from a backup, to start a new cluster. */
 @Command(
         name = "restore",
         header = "Starts a new cluster from a backup.",
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
                     + " data directory. Do not use it for one node of a running cluster."
         },
         footer = {"", "Exit codes: 0 restored, 1 not restored, 2 the command line is wrong."})
-final class RestoreCommand extends StateCommand {
+final class RestoreCommand extends DataFileCommand {
     @Option(names = "--from", required = true, paramLabel = "FILE", description = "What backup wrote.")
     private Path from;
 
@@ -36,31 +36,34 @@ final class RestoreCommand extends StateCommand {
     @Override
     public Integer call() {
         if (id < 1) {
-            return refused("--id is the number of a node, from 1");
+            return usageError("--id is the number of a node, from 1");
         }
-        Optional<String> unreadable = whyUnreadable(from);
+        Optional<String> unreadable = unreadableReason(from);
         if (unreadable.isPresent()) {
-            return refused(unreadable.get());
+            return usageError(unreadable.get());
         }
         try {
             if (isInUse(data)) {
-                return refused(data + " is not an empty directory: a restored node begins with one of its own");
+                return usageError(data + " is not an empty directory: a restored node begins with one of its own");
             }
         } catch (IOException e) {
-            return failed("cannot look into " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot look into " + data + ": " + DatabaseException.reason(e));
         }
         try {
-            List<String> faults = StateCopy.faults(from);
+            List<String> faults = StateCopy.verify(from);
             if (!faults.isEmpty()) {
-                return failed(from + " is not whole: " + faults.get(0));
+                return failure(from + " is not whole: " + faults.get(0));
             }
             return restore();
         } catch (DatabaseException e) {
-            return failed(e.getMessage());
+            return failure(e.getMessage());
         }
     }
 
-    /** Whether the directory is in use. An empty one is not: an administrator creates it if the node's user cannot. */
+    /**
+     * Returns whether the path exists and is not an empty directory. An administrator may have created an empty one for
+     * the node's user.
+     */
     private static boolean isInUse(Path data) throws IOException {
         if (!Files.isDirectory(data)) {
             return Files.exists(data);
@@ -78,24 +81,27 @@ final class RestoreCommand extends StateCommand {
             Files.copy(from, part);
             StateCopy.endSessions(part);
             RestoredCluster members = RestoredCluster.parse(StateCopy.members(part));
-            StateCopy.noteMembers(part, "");
+            StateCopy.writeMembers(part, "");
             members.write(data);
             Position end = StateCopy.adopt(part, "n" + id);
             PrivateFiles.giveToOwnerOfDirectory(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
-            return done("node " + id + " begins with the state up to entry " + end.index()
+            return printResult("node " + id + " begins with the state up to entry " + end.index()
                     + (members.peers().isEmpty()
                             ? ""
                             : "; the members were changed before this backup: on the same machines, give all nodes --peers "
                                     + members.peers()));
         } catch (DatabaseException | IllegalArgumentException e) {
-            return failed(e.getMessage() + cleanUp(part, existed));
+            return failure(e.getMessage() + cleanUp(part, existed));
         } catch (IOException e) {
-            return failed("cannot write to " + data + ": " + DatabaseException.reason(e) + cleanUp(part, existed));
+            return failure("cannot write to " + data + ": " + DatabaseException.reason(e) + cleanUp(part, existed));
         }
     }
 
-    /** Removes the rest of a failed attempt, which would be in the way of the next one. */
+    /**
+     * Removes the files of a failed restore, which would block the next attempt. Returns advice to append to the error
+     * if that fails.
+     */
     private String cleanUp(Path part, boolean existed) {
         try {
             Files.deleteIfExists(part);

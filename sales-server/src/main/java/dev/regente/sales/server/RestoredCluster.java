@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The members of the cluster from which a backup was made. A restore leaves them in the file {@code restored} of the data directory, which
- * also tells the node that it belongs to a new cluster.
+ * The membership recorded in a backup. A restore writes it to the file {@code restored} in the data directory. That
+ * file also tells the node that it belongs to a new cluster.
  *
- * @param peers the members as a value of {@code --peers}; empty if they were never changed
- * @param removed the numbers that were removed before the backup
+ * @param peers the members in the format of {@code --peers}; empty if the membership was never changed
+ * @param removed the ids of the nodes that were removed before the backup
  */
 record RestoredCluster(String peers, Set<Integer> removed) {
     static final String FILE = "restored";
     static final RestoredCluster UNCHANGED = new RestoredCluster("", Set.of());
 
-    /** Returns what a backup of this data directory has to know of the members. */
+    /** Returns the membership to record in a backup of this data directory. */
     static RestoredCluster ofNode(Path data) throws IOException {
         RestoredCluster earlier = read(data).orElse(UNCHANGED);
         Optional<Members.Stored> stored = Members.stored(data);
@@ -55,7 +55,7 @@ record RestoredCluster(String peers, Set<Integer> removed) {
         }
     }
 
-    /** Reads the form of {@link #text}. An empty text stands for members that were never changed. */
+    /** Parses the format of {@link #text}. An empty text means that the membership was never changed. */
     static RestoredCluster parse(String text) {
         List<String> lines = text.strip().lines().toList();
         if (lines.isEmpty()) {
@@ -85,32 +85,38 @@ record RestoredCluster(String peers, Set<Integer> removed) {
     }
 
     /**
-     * Whether these members take the place of the options. They do only if the options are surely out of date: they name a voter that was
-     * removed, and this node is where it was. Any other options may be meant, as on other machines or for fewer nodes.
+     * Returns whether the backup's members override {@code --peers}. They do only if the option is clearly outdated: it
+     * names a voter that was removed, and this node still has its old address. Any other difference may be intended,
+     * for example when restoring on other machines or on fewer nodes.
      */
-    boolean replaces(ElectionConfig options) {
+    boolean overridesPeers(ElectionConfig options) {
         String place = options.self().number() + "=" + options.addresses().get(options.self());
-        boolean isWhereItWas = Stream.of(peers.split(",")).anyMatch(each -> (each + "/").startsWith(place + "/"));
-        return isWhereItWas
+        boolean hasSameAddress = Stream.of(peers.split(",")).anyMatch(each -> (each + "/").startsWith(place + "/"));
+        return hasSameAddress
                 && options.roster().voters().stream().map(NodeId::number).anyMatch(removed::contains);
     }
 
-    /** Whether the restored cluster has changed its members since. They override both the options and the backup. */
+    /**
+     * Returns whether the membership was changed after the restore. The stored members then override both the options
+     * and the backup.
+     */
     private static boolean hasStoredMembers(Path data) {
         try {
             return Members.stored(data).isPresent();
         } catch (IOException e) {
-            // the start reports it
+            // The election reports an unreadable directory when it starts.
             return false;
         }
     }
 
-    /** What the operator should know about these options; empty if they name the voters of the backup. */
-    Optional<String> advice(ElectionConfig options, Path data) {
+    /**
+     * Returns a warning if {@code --peers} conflicts with the backup's membership; empty if there is nothing to report.
+     */
+    Optional<String> peersWarning(ElectionConfig options, Path data) {
         if (hasStoredMembers(data)) {
             return Optional.empty();
         }
-        if (replaces(options)) {
+        if (overridesPeers(options)) {
             return Optional.of(
                     "--peers names a voter that was removed before the backup, so this node takes the members"
                             + " of the backup. Give all nodes --peers " + peers

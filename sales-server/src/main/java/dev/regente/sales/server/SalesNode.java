@@ -16,10 +16,10 @@ import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.database.SharedDatabase;
 import dev.regente.sales.http.DemoControls;
 import dev.regente.sales.http.NodeHealth;
-import dev.regente.sales.http.Passwords;
+import dev.regente.sales.http.PasswordHasher;
 import dev.regente.sales.http.RecentEvents;
+import dev.regente.sales.http.RouteContext;
 import dev.regente.sales.http.SalesHttp;
-import dev.regente.sales.http.Services;
 import dev.regente.sales.log.NodeLog;
 import dev.regente.sales.log.ReplicatedLog;
 import dev.regente.sales.log.SharedLog;
@@ -48,8 +48,8 @@ public final class SalesNode implements AutoCloseable {
     private static final long HAND_OFF_SECONDS = 3;
     private static final long TRACE_BYTES = 20_000_000;
     private static final int TRACES_KEPT = 2;
-    /** One rehearsal per process is enough: its classes stay loaded and compiled. */
-    private static final AtomicBoolean REHEARSED = new AtomicBoolean();
+    /** Whether the warm-up has run. Once per process is enough, because the classes stay loaded and compiled. */
+    private static final AtomicBoolean WARMED_UP = new AtomicBoolean();
 
     private final NodeSettings settings;
     private final OperatorLog operatorLog;
@@ -64,16 +64,18 @@ public final class SalesNode implements AutoCloseable {
     private SalesHttp http;
     private Election election;
     private volatile Election runningElection;
-    /** Why this node has no vote, as known a second ago: HTTP must not wait for the election. */
-    private volatile Optional<String> whyMute = Optional.empty();
+    /**
+     * Why this node is non-voting. It is refreshed once a second, because HTTP requests must not wait for the election.
+     */
+    private volatile Optional<String> nonVotingReason = Optional.empty();
 
     private volatile Housekeeping housekeeping;
     private final AtomicReference<String> publishedState = new AtomicReference<>("");
     private volatile boolean stopping;
     /** The last reason why this node has no vote, as logged. */
-    private String lastMute = "";
+    private String lastNonVotingReason = "";
 
-    /** Queued on all threads: the caller holds a monitor that the event loop needs too. */
+    /** Logs through a queue on every thread, because the caller holds a lock that the event loop needs too. */
     private static void logForOperator(Level level, String line) {
         QueuedLog log = LOG.onAllThreads();
         switch (level) {
@@ -84,14 +86,19 @@ public final class SalesNode implements AutoCloseable {
         }
     }
 
-    /** @param rehearsal called when the node starts or stops serving, if it takes part in a warm-up election; such a node logs nothing */
-    private SalesNode(NodeSettings settings, ElectionConfig config, Optional<Runnable> rehearsal) {
+    /**
+     * Creates a node that is not running yet.
+     *
+     * @param warmUp present for a temporary warm-up node, which logs nothing; it is called when the node starts or
+     *     stops serving
+     */
+    private SalesNode(NodeSettings settings, ElectionConfig config, Optional<Runnable> warmUp) {
         this.settings = settings;
-        this.onChange = rehearsal.orElse(() -> {});
+        this.onChange = warmUp.orElse(() -> {});
         this.operatorLog = new OperatorLog(
                 config.self(),
                 (level, line) -> {
-                    if (rehearsal.isEmpty()) {
+                    if (warmUp.isEmpty()) {
                         logForOperator(level, line);
                     }
                 },
@@ -99,31 +106,34 @@ public final class SalesNode implements AutoCloseable {
     }
 
     /**
-     * Starts a node: runs the rehearsal if it is the first in this process and its settings do not skip it, opens the
-     * data directory, listens and joins the election.
+     * Starts a node: warms up the JVM unless that is skipped or already done, opens the data directory, listens for
+     * HTTP and joins the election.
      *
-     * @throws IllegalArgumentException if the settings do not fit together
+     * @throws IllegalArgumentException if the settings are inconsistent
      * @throws StartException if the node cannot start; no part of it is left running
      */
     static SalesNode start(NodeSettings settings) throws StartException {
         Election election = settings.election().build();
-        if (!settings.skipRehearsal && !REHEARSED.getAndSet(true)) {
-            checkBeforeRehearsal(settings, election);
+        if (!settings.skipWarmUp && !WARMED_UP.getAndSet(true)) {
+            checkBeforeWarmUp(settings, election);
             LOG.info(
                     "{} warms up for some seconds, so that its first fail-over is quick",
                     election.config().self());
-            ServerRehearsal.run(settings.zone);
+            ServerWarmUp.run(settings.zone);
         }
         LOG.info("{} starts, with its data in {}", election.config().self(), settings.data);
         RestoredCluster.read(settings.data)
-                .flatMap(restored -> restored.advice(settings.options(), settings.data))
+                .flatMap(restored -> restored.peersWarning(settings.options(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
         SalesNode node = start(settings, Optional.empty());
         warnIfOpenToOthers(settings.data);
         return node;
     }
 
-    /** The node creates its directory for its user alone, but an administrator may have created it before. */
+    /**
+     * Warns if other users can read the data. The node creates a private directory, but an administrator may have
+     * created it first.
+     */
     private static void warnIfOpenToOthers(Path data) {
         try {
             if (PrivateFiles.isOpenToOthers(data)) {
@@ -134,14 +144,14 @@ public final class SalesNode implements AutoCloseable {
         }
     }
 
-    /** Reports errors that would prevent the start before the rehearsal, which takes seconds. */
-    private static void checkBeforeRehearsal(NodeSettings settings, Election election) throws StartException {
+    /** Reports common startup errors right away, instead of after the warm-up, which takes seconds. */
+    private static void checkBeforeWarmUp(NodeSettings settings, Election election) throws StartException {
         try (ServerSocket probe = new ServerSocket()) {
             probe.bind(new InetSocketAddress(settings.http.address.host(), settings.http.address.port()));
             settings.httpSettings()
                     .tls()
                     .ifPresent(files ->
-                            ServerTls.read(files, settings.httpSettings().calledAs()));
+                            ServerTls.read(files, settings.httpSettings().publicHost()));
             election.control().checkData();
             election.control().checkNetwork();
         } catch (ElectionStartException | IllegalArgumentException e) {
@@ -163,13 +173,17 @@ public final class SalesNode implements AutoCloseable {
                 e);
     }
 
-    /** @param rehearsal called when the node starts or stops serving, if it takes part in a warm-up election */
-    static SalesNode start(NodeSettings settings, Optional<Runnable> rehearsal) throws StartException {
+    /**
+     * Starts a node without warming up the JVM.
+     *
+     * @param warmUp present for a temporary warm-up node; it is called when the node starts or stops serving
+     */
+    static SalesNode start(NodeSettings settings, Optional<Runnable> warmUp) throws StartException {
         Election election = settings.election().build();
-        SalesNode node = new SalesNode(settings, election.config(), rehearsal);
+        SalesNode node = new SalesNode(settings, election.config(), warmUp);
         try {
-            // before the database is opened, because it may belong to another node or process. If an election ran here
-            // without this server's log, the disk may have replaced a lost one.
+            // Check the directory before opening the database, because it may belong to another node or process. If it
+            // has election data but no log, the disk may have replaced a lost one.
             boolean knownDisk = election.control().checkData();
             node.assemble(election.config(), knownDisk);
             return node;
@@ -188,7 +202,7 @@ public final class SalesNode implements AutoCloseable {
                 ? Optional.of(
                         new DemoControls(System.out, Optional.ofNullable(settings.demoAddress), settings.demoPages))
                 : Optional.empty();
-        Services services = new Services(
+        RouteContext services = new RouteContext(
                 data,
                 log,
                 new CorrectedClock(
@@ -196,7 +210,7 @@ public final class SalesNode implements AutoCloseable {
                 settings.zone,
                 settings.sessionTtl,
                 settings.accountRules(),
-                Passwords.DEFAULT_COST,
+                PasswordHasher.DEFAULT_COST,
                 recentEvents,
                 demo);
         http = SalesHttp.start(settings.httpSettings(), services, health());
@@ -210,21 +224,22 @@ public final class SalesNode implements AutoCloseable {
         }
         election = builder.build();
         log.connect(election);
-        // closed after the election and before HTTP, so that the last clients receive the outcome of their requests
+        // The log is closed after the election and before HTTP, so that the last clients get the outcome of their
+        // requests.
         parts.push(log);
         election.start();
         runningElection = election;
         parts.push(election);
         log.started();
-        whyMute = election.whyMute();
+        nonVotingReason = election.whyMute();
         housekeeping = new Housekeeping(data, log, settings, () -> {
-            whyMute = election.whyMute();
+            nonVotingReason = election.whyMute();
             publishState();
         });
         parts.push(housekeeping);
-        // closed first: the others must receive the state before the connection ends
+        // This runs first on shutdown, because the peers must receive the final status before the connections close.
         parts.push(this::publishState);
-        http.markRehearsed();
+        http.markStarted();
     }
 
     NodeHealth health() {
@@ -235,18 +250,18 @@ public final class SalesNode implements AutoCloseable {
             }
 
             @Override
-            public Optional<String> whyMute() {
-                return whyMute;
+            public Optional<String> nonVotingReason() {
+                return nonVotingReason;
             }
 
             @Override
-            public Optional<String> whyLogIsUnfit() {
+            public Optional<String> ineligibleReason() {
                 return Optional.of(operatorLog.ineligibleReason()).filter(why -> !why.isEmpty());
             }
 
             @Override
-            public Optional<Instant> nodeCertificateEnd() {
-                // HTTP answers before the election starts
+            public Optional<Instant> nodeCertificateExpiry() {
+                // HTTP answers before the election starts.
                 return Optional.ofNullable(runningElection)
                         .flatMap(it -> it.control().certificateEnd());
             }
@@ -284,10 +299,10 @@ public final class SalesNode implements AutoCloseable {
             failure.complete(event.reason());
         } else if (event.kind() == ElectionEvent.Kind.EXPLAIN
                 && event.explanation().key().equals(Explanation.NON_VOTING)
-                && !event.explanation().toString().equals(lastMute)) {
-            // the node looks healthy from outside, and only an operator can help
-            lastMute = event.explanation().toString();
-            LOG.warn("{} cannot vote, lead or copy data: {}", event.node(), lastMute);
+                && !event.explanation().toString().equals(lastNonVotingReason)) {
+            // The node looks healthy from outside, and only an operator can help.
+            lastNonVotingReason = event.explanation().toString();
+            LOG.warn("{} cannot vote, lead or copy data: {}", event.node(), lastNonVotingReason);
         }
         log.onElection(event);
     }
@@ -300,7 +315,9 @@ public final class SalesNode implements AutoCloseable {
         }
     }
 
-    /** Reports to the other nodes why this one cannot lead, when that changes: their logs explain events with it. */
+    /**
+     * Tells the peers why this node cannot lead, whenever that changes, so that their logs can explain what happens.
+     */
     private void publishState() {
         String state = stopping ? "it is stopped" : log.trouble().orElse(operatorLog.ineligibleReason());
         if (failure.isDone()) {
@@ -319,7 +336,7 @@ public final class SalesNode implements AutoCloseable {
         return election;
     }
 
-    /** The database of this node; null if it is a shared one. */
+    /** Returns the database of this node; null if it is a shared one. */
     SalesDatabase database() {
         return data instanceof SalesDatabase own ? own : null;
     }
@@ -334,14 +351,14 @@ public final class SalesNode implements AutoCloseable {
     }
 
     /**
-     * Hands over the lead, if this node has it, to keep the interruption short, and stops. HTTP stops after the
-     * election, so that the last clients receive the outcome of their requests.
+     * Shuts the node down gracefully. A coordinator first transfers its leadership, to keep the interruption short.
+     * HTTP stops after the election, so that the last clients get the outcome of their requests.
      */
     @Override
     public synchronized void close() {
         operatorLog.markStopping();
         stopping = true;
-        handOver();
+        transferLeadership();
         while (!parts.isEmpty()) {
             try {
                 parts.pop().close();
@@ -351,7 +368,7 @@ public final class SalesNode implements AutoCloseable {
         }
     }
 
-    private void handOver() {
+    private void transferLeadership() {
         if (!parts.isEmpty() && !failure.isDone() && log.serving()) {
             try {
                 election.handOff(0).get(HAND_OFF_SECONDS, TimeUnit.SECONDS);

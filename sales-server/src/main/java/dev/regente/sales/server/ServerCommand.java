@@ -41,12 +41,12 @@ public final class ServerCommand implements Callable<Integer> {
             node = SalesNode.start(settings);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage());
-        } catch (UncheckedIOException e) { // a name of this machine is not known yet
-            complain(e.getMessage());
+        } catch (UncheckedIOException e) { // a host name does not resolve yet
+            printError(e.getMessage());
             return 1;
         } catch (StartException e) {
-            complain(e.getMessage());
-            // supervisors restart the node after exit code 1, but not after 2
+            printError(e.getMessage());
+            // Supervisors restart the node after exit code 1, but not after 2.
             return e.isTemporary() ? 1 : 2;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(node::close, "shutdown"));
@@ -54,12 +54,12 @@ public final class ServerCommand implements Callable<Integer> {
         out.println("node " + settings.id + " is ready: " + settings.http.url(node.httpPort()));
         out.flush();
         String reason = node.failure().join();
-        complain("node " + settings.id + " stops: " + reason);
+        printError("node " + settings.id + " stops: " + reason);
         node.close();
         return 1;
     }
 
-    private void complain(String what) {
+    private void printError(String what) {
         PrintWriter err = spec.commandLine().getErr();
         err.println(LoggingSetup.timePrefix() + spec.qualifiedName() + ": " + what);
         err.flush();

@@ -9,7 +9,7 @@ public final class StartException extends Exception {
         super(message, cause);
     }
 
-    /** Whether the same start may succeed later, with the same command line and configuration. */
+    /** Returns whether a later start may succeed without changes to the command line or configuration. */
     boolean isTemporary() {
         for (Throwable cause = getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof DatabaseException database && (database.isRetryable() || database.isDiskFailure())) {

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
         header = "Checks a node's data, or a backup.",
         description = "Checks a node's state, or a copy of one: the file's structure, and totals against sales.",
         footer = {"", "Exit codes: 0 all is well, 1 it is not, 2 the command line is wrong."})
-final class VerifyCommand extends StateCommand {
+final class VerifyCommand extends DataFileCommand {
     @Option(
             names = "--file",
             required = true,
@@ -25,19 +25,20 @@ final class VerifyCommand extends StateCommand {
 
     @Override
     public Integer call() {
-        Optional<String> unreadable = whyUnreadable(file);
+        Optional<String> unreadable = unreadableReason(file);
         if (unreadable.isPresent()) {
-            return refused(unreadable.get());
+            return usageError(unreadable.get());
         }
         try {
-            List<String> faults = StateCopy.faults(file);
+            List<String> faults = StateCopy.verify(file);
             if (faults.isEmpty()) {
-                return done("well, up to entry " + StateCopy.position(file).index());
+                return printResult(
+                        "well, up to entry " + StateCopy.position(file).index());
             }
-            faults.forEach(this::failed);
+            faults.forEach(this::failure);
             return ExitCode.SOFTWARE;
         } catch (DatabaseException e) {
-            return failed(e.getMessage());
+            return failure(e.getMessage());
         }
     }
 }

@@ -1,5 +1,6 @@
 /**
- * The sales server as a process: its command line, and how its parts are connected. {@code docs/internals/architecture.md} follows
- * a sale through them.
+ * The sales server as a process: its command line, startup, shutdown and log. {@link
+ * dev.regente.sales.server.SalesNode} wires the parts together. {@code docs/internals/architecture.md} follows a sale
+ * through them.
  */
 package dev.regente.sales.server;

@@ -120,12 +120,12 @@ class SalesDatabaseTest {
         other.add(new Sale("b-7", ANA, "martins-1", new Cents(999), LocalDate.of(2024, 5, 17), true));
         assertThat(apply(6, batch("third", 3, other))).isInstanceOf(Decision.BatchDeclined.class);
         database.read(view -> {
-            assertThat(view.ofNetwork(may)).isEqualTo(new SalesView.Total(130, 130_00));
+            assertThat(view.networkTotal(may)).isEqualTo(new SalesView.Total(130, 130_00));
             assertThat(view.sale("b-129")).isPresent();
             assertThat(view.sale("b-130")).isEmpty();
             return null;
         });
-        assertThat(StateCopy.faults(dir.resolve("sales.db"))).isEmpty();
+        assertThat(StateCopy.verify(dir.resolve("sales.db"))).isEmpty();
     }
 
     @Test
@@ -174,7 +174,7 @@ class SalesDatabaseTest {
         assertThat(database.login(token)).isEmpty();
     }
 
-    private static long cents(SalesView view, SalesView.Of of, String id) {
+    private static long cents(SalesView view, SalesView.Scope of, String id) {
         return view.total(of, id, Period.ALWAYS).cents();
     }
 
@@ -184,7 +184,7 @@ class SalesDatabaseTest {
         assertThat(totals(Period.ALWAYS)).isEqualTo("Ana 560, Pedro 530, João 330, Maria 250, ");
         database.read(view -> {
             assertThat(view.stores(Period.ALWAYS))
-                    .extracting(SalesView.Ranked::name, r -> r.total().cents())
+                    .extracting(SalesView.RankingRow::name, r -> r.total().cents())
                     .containsExactly(
                             tuple("Atakadão Leste", 530_00L),
                             tuple("Lojas Martins 2", 340_00L),
@@ -192,20 +192,21 @@ class SalesDatabaseTest {
                             tuple("Lojas Martins 1", 210_00L),
                             tuple("Atakadão Norte", 150_00L),
                             tuple("Max Atacado Centro", 100_00L));
-            assertThat(cents(view, SalesView.Of.CHAIN, "atakadao")).isEqualTo(680_00);
-            assertThat(cents(view, SalesView.Of.CHAIN, "lojas-martins")).isEqualTo(550_00);
-            assertThat(cents(view, SalesView.Of.CHAIN, "max-atacado")).isEqualTo(440_00);
-            assertThat(view.ofNetwork(Period.ALWAYS)).isEqualTo(new SalesView.Total(9, 1670_00));
-            assertThat(view.ofNetwork(period("2023-01-17", "2023-05-15"))).isEqualTo(new SalesView.Total(9, 1670_00));
-            assertThat(view.total(SalesView.Of.SELLER, ANA.digits(), Period.ALWAYS))
+            assertThat(cents(view, SalesView.Scope.CHAIN, "atakadao")).isEqualTo(680_00);
+            assertThat(cents(view, SalesView.Scope.CHAIN, "lojas-martins")).isEqualTo(550_00);
+            assertThat(cents(view, SalesView.Scope.CHAIN, "max-atacado")).isEqualTo(440_00);
+            assertThat(view.networkTotal(Period.ALWAYS)).isEqualTo(new SalesView.Total(9, 1670_00));
+            assertThat(view.networkTotal(period("2023-01-17", "2023-05-15")))
+                    .isEqualTo(new SalesView.Total(9, 1670_00));
+            assertThat(view.total(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(3, 560_00));
-            assertThat(view.total(SalesView.Of.SELLER, PEDRO.digits(), Period.ALWAYS))
+            assertThat(view.total(SalesView.Scope.SELLER, PEDRO.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 530_00));
-            assertThat(view.total(SalesView.Of.SELLER, JOAO.digits(), Period.ALWAYS))
+            assertThat(view.total(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 330_00));
-            assertThat(view.total(SalesView.Of.SELLER, MARIA.digits(), Period.ALWAYS))
+            assertThat(view.total(SalesView.Scope.SELLER, MARIA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 250_00));
-            assertThat(cents(view, SalesView.Of.STORE, "martins-2")).isEqualTo(340_00);
+            assertThat(cents(view, SalesView.Scope.STORE, "martins-2")).isEqualTo(340_00);
             assertThat(view.chains()).hasSize(3);
             assertThat(view.stores()).hasSize(6);
             return null;
@@ -216,13 +217,13 @@ class SalesDatabaseTest {
     void periodIncludesBothEnds() {
         loadSamples();
         database.read(view -> {
-            assertThat(view.ofNetwork(period("2023-01-17", "2023-01-17")).count())
+            assertThat(view.networkTotal(period("2023-01-17", "2023-01-17")).count())
                     .isEqualTo(1);
-            assertThat(view.ofNetwork(period("2023-01-18", "2023-05-14")).count())
+            assertThat(view.networkTotal(period("2023-01-18", "2023-05-14")).count())
                     .isEqualTo(7);
-            assertThat(view.ofNetwork(period("2023-01-20", "2023-02-10")).count())
+            assertThat(view.networkTotal(period("2023-01-20", "2023-02-10")).count())
                     .isEqualTo(2);
-            assertThat(view.ofNetwork(period("2022-01-01", "2022-12-31"))).isEqualTo(new SalesView.Total(0, 0));
+            assertThat(view.networkTotal(period("2022-01-01", "2022-12-31"))).isEqualTo(new SalesView.Total(0, 0));
             assertThat(view.sellers(period("2022-01-01", "2022-12-31"))).isEmpty();
             return null;
         });
@@ -233,8 +234,8 @@ class SalesDatabaseTest {
         loadSamples();
         database.apply(List.of(entry(3, new Command.VoidSale("demo-9", new Sale.Voiding(LUCAS, "test", 9)))));
         database.read(view -> {
-            assertThat(view.ofNetwork(Period.ALWAYS)).isEqualTo(new SalesView.Total(8, 1610_00));
-            assertThat(view.total(SalesView.Of.SELLER, ANA.digits(), Period.ALWAYS))
+            assertThat(view.networkTotal(Period.ALWAYS)).isEqualTo(new SalesView.Total(8, 1610_00));
+            assertThat(view.total(SalesView.Scope.SELLER, ANA.digits(), Period.ALWAYS))
                     .isEqualTo(new SalesView.Total(2, 500_00));
             assertThat(view.sale("demo-9").orElseThrow().voided()).contains(new Sale.Voiding(LUCAS, "test", 9));
             return null;
@@ -260,7 +261,7 @@ class SalesDatabaseTest {
                     .isTrue();
         });
         long sum = database.read(view ->
-                view.total(SalesView.Of.SELLER, JOAO.digits(), Period.ALWAYS).cents());
+                view.total(SalesView.Scope.SELLER, JOAO.digits(), Period.ALWAYS).cents());
         assertThat(sum).isEqualTo(333_00);
     }
 
@@ -333,7 +334,7 @@ class SalesDatabaseTest {
     void invalidCopyIsReportedWithoutAdviceToStopNode() throws Exception {
         Path file = Files.writeString(dir.resolve("copy.db"), "no database");
 
-        assertThat(StateCopy.faults(file))
+        assertThat(StateCopy.verify(file))
                 .singleElement()
                 .asString()
                 .startsWith("it is damaged, or not the state of a sales server")
@@ -345,12 +346,12 @@ class SalesDatabaseTest {
         loadSamples();
         Path copy = dir.resolve("copy.db");
         database.copyTo(copy);
-        assertThat(StateCopy.faults(copy)).isEmpty();
+        assertThat(StateCopy.verify(copy)).isEmpty();
         try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
                 var statement = connection.createStatement()) {
             statement.execute("UPDATE sales SET cents = cents + 1 WHERE id = 'demo-1'");
         }
-        assertThat(StateCopy.faults(copy)).hasSize(6).first().asString().contains("but there are 9 and 167001");
+        assertThat(StateCopy.verify(copy)).hasSize(6).first().asString().contains("but there are 9 and 167001");
     }
 
     @Test

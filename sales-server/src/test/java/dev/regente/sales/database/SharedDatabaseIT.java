@@ -44,9 +44,9 @@ class SharedDatabaseIT {
             database.seal(3);
             assertThat(database.apply(3, List.of(SEED)).get(0)).isEqualTo(new Decision.Seeded(9));
             assertThat(database.applied()).isEqualTo(1);
-            assertThat(database.<SalesView.Total>read(view -> view.ofNetwork(Period.ALWAYS)))
+            assertThat(database.<SalesView.Total>read(view -> view.networkTotal(Period.ALWAYS)))
                     .isEqualTo(new SalesView.Total(9, 167_000));
-            assertThat(database.<List<SalesView.Ranked>>read(view -> view.chains(Period.ALWAYS)))
+            assertThat(database.<List<SalesView.RankingRow>>read(view -> view.chains(Period.ALWAYS)))
                     .extracting(ranked -> ranked.total().cents())
                     .containsExactly(68_000L, 55_000L, 44_000L);
         }

@@ -17,7 +17,7 @@ class SalesMachineTest {
     private static final Cpf NOBODY = new Cpf("99999999999");
     private static final LocalDate TODAY = LocalDate.of(2026, 3, 1);
 
-    private final MapState state = new MapState();
+    private final InMemoryState state = new InMemoryState();
     private final SalesMachine machine = new SalesMachine(state);
     private long index;
 
@@ -117,7 +117,7 @@ class SalesMachineTest {
 
     @Test
     void firstManagerIsRejectedIfManagerExists() {
-        SalesMachine fresh = new SalesMachine(new MapState());
+        SalesMachine fresh = new SalesMachine(new InMemoryState());
         User rui = new User(NOBODY, "Rui", 1980, Role.MANAGER, "h");
         assertThat(fresh.apply(1, new Command.FirstManager(rui, 1))).isEqualTo(new Decision.UserRegistered(rui));
         assertDeclined(fresh.apply(2, new Command.FirstManager(rui, 1)), Reason.MANAGER_EXISTS);
@@ -126,7 +126,7 @@ class SalesMachineTest {
     @Test
     void sampleDataNeedsEmptySystemAndKeepsFirstManager() {
         assertDeclined(apply(DemoData.seed("other")), Reason.NOT_EMPTY);
-        MapState fresh = new MapState();
+        InMemoryState fresh = new InMemoryState();
         SalesMachine other = new SalesMachine(fresh);
         User lucas = new User(LUCAS, "Lucas", 1988, Role.MANAGER, "own hash");
         other.apply(1, new Command.FirstManager(lucas, 1));

@@ -21,14 +21,14 @@ class LinearizationProperties {
      * calls return what a counter does, and only their overlaps and a few wrong results decide.
      */
     private static Call<Integer> call(Random random, int place, int step, int counter) {
-        long asked = Math.max(0, 2 * place - random.nextInt(5));
-        long came = random.nextInt(4) == 0 ? Linearization.NEVER : asked + random.nextInt(6);
+        long startNanos = Math.max(0, 2 * place - random.nextInt(5));
+        long endNanos = random.nextInt(4) == 0 ? Linearization.NEVER : startNanos + random.nextInt(6);
         int result = random.nextInt(5) == 0 ? random.nextInt(counter + 2) : counter;
-        boolean answered = came != Linearization.NEVER;
+        boolean answered = endNanos != Linearization.NEVER;
         return new Call<>(
                 "+" + step + "=" + result,
-                asked,
-                came,
+                startNanos,
+                endNanos,
                 before -> answered && before + step != result ? null : before + step);
     }
 
@@ -62,7 +62,7 @@ class LinearizationProperties {
             return true;
         }
         for (Call<Integer> next : left) {
-            boolean late = before.stream().anyMatch(earlier -> next.came() < earlier.asked());
+            boolean late = before.stream().anyMatch(earlier -> next.endNanos() < earlier.startNanos());
             Integer after = late ? null : next.effect().apply(state);
             if (after != null) {
                 List<Call<Integer>> rest = new ArrayList<>(left);

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.Test;
 class SalesHistoryTest {
     private final SalesHistory history = new SalesHistory();
 
-    private void looked(String sale, Answer answer, long asked, long came) {
-        history.add(looking("eye", sale, answer, SaleCall.NOT_TOLD, asked, came));
+    private void looked(String sale, Answer answer, long startNanos, long endNanos) {
+        history.add(looking("eye", sale, answer, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
     }
 
-    private void recorded(String sale, Answer answer, long asked, long came) {
-        history.add(recording("hand", sale, 100, answer, asked, came));
+    private void recorded(String sale, Answer answer, long startNanos, long endNanos) {
+        history.add(recording("hand", sale, 100, answer, startNanos, endNanos));
     }
 
     private void assertLinearizable() {
@@ -154,8 +154,8 @@ class SalesHistoryTest {
         assertThat(history.judge().outcome()).isEqualTo(Outcome.VIOLATED);
     }
 
-    private void counted(long count, long asked, long came) {
-        history.add(totalling("sum", count, SaleCall.NOT_TOLD, asked, came));
+    private void counted(long count, long startNanos, long endNanos) {
+        history.add(totalling("sum", count, SaleCall.UNKNOWN_AMOUNT, startNanos, endNanos));
     }
 
     @Test

@@ -25,7 +25,7 @@ class AccessIT {
                 Optional.empty(),
                 List.of());
         try (HttpFixture server = new HttpFixture(dir, demo)) {
-            server.http.markRehearsed();
+            server.http.markStarted();
             Map<String, List<String>> access = new Access(server.client, server.uri("/"), "").find(false);
             assertThat(access.keySet())
                     .as("each route needs an example in Access")

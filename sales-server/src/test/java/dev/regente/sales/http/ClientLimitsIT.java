@@ -67,7 +67,7 @@ class ClientLimitsIT {
     @Test
     void wrongPasswordsOfOneClientStopNobodyElse() {
         try (HttpFixture server = server(dir)) {
-            assertThat(guess(server, "192.0.2.1", "/api/session")).isEqualTo(ClientLimits.WRONG_PASSWORDS.burst());
+            assertThat(guess(server, "192.0.2.1", "/api/session")).isEqualTo(AccountLimits.WRONG_PASSWORDS.burst());
             assertThat(send(server, "192.0.2.1", "/api/session", null, login(ANA, "demo"))
                             .status())
                     .isEqualTo(429);
@@ -86,7 +86,7 @@ class ClientLimitsIT {
     @Test
     void correctPasswordsAreNotLimited() {
         try (HttpFixture server = server(dir)) {
-            for (int i = 0; i < 2 * ClientLimits.WRONG_PASSWORDS.burst(); i++) {
+            for (int i = 0; i < 2 * AccountLimits.WRONG_PASSWORDS.burst(); i++) {
                 assertThat(send(server, "192.0.2.1", "/api/session", null, login(ANA, "demo"))
                                 .status())
                         .isEqualTo(200);
@@ -100,7 +100,7 @@ class ClientLimitsIT {
         try (HttpFixture coordinator = server(dir);
                 HttpFixture follower = server(other)) {
             follower.log.follow(coordinator.uri("/"));
-            int burst = ClientLimits.WRONG_PASSWORDS.burst();
+            int burst = AccountLimits.WRONG_PASSWORDS.burst();
             assertThat(guess(follower, "192.0.2.1", "/api/session?forward=true"))
                     .isEqualTo(burst);
             assertThat(guess(follower, "192.0.2.2", "/api/session?forward=true"))
@@ -110,8 +110,8 @@ class ClientLimitsIT {
                     .isEqualTo(200);
             Answer pretender = coordinator.send(HttpRequest.newBuilder(coordinator.uri("/api/session"))
                     .header("X-Forwarded-For", "192.0.2.9")
-                    .header(Forwarding.HOPS_HEADER, "1")
-                    .header(Forwarding.SECRET_HEADER, "0000000000000000")
+                    .header(RequestForwarder.HOPS_HEADER, "1")
+                    .header(RequestForwarder.SECRET_HEADER, "0000000000000000")
                     .POST(HttpRequest.BodyPublishers.ofString(login(JOAO, "wrong")))
                     .build());
             assertThat(pretender.status()).isEqualTo(401);

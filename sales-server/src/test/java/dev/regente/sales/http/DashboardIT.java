@@ -61,7 +61,7 @@ class DashboardIT {
 
     @Test
     void everyMetricOfDashboardAndAlertsIsExported() throws Exception {
-        JsonNode dashboard = Body.JSON.readTree(document("grafana-dashboard.json"));
+        JsonNode dashboard = JsonBody.JSON.readTree(document("grafana-dashboard.json"));
         Set<String> shown = new TreeSet<>();
         for (JsonNode expression : dashboard.findValues("expr")) {
             Set<String> found = metricNames(expression.textValue());

@@ -66,7 +66,7 @@ class EventsIT {
                 } else if (line.startsWith("event: ")) {
                     event = line.substring(7);
                 } else if (line.startsWith("data: ") && event.equals(name)) {
-                    return new Event(id, event, Body.JSON.readTree(line.substring(6)));
+                    return new Event(id, event, JsonBody.JSON.readTree(line.substring(6)));
                 } else if (line.isEmpty()) {
                     id = "";
                     event = "";

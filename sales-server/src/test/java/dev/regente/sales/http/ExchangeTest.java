@@ -33,11 +33,11 @@ class ExchangeTest {
 
     @Test
     void listenerOfEndedConnectionCanBeClosed() {
-        EventListener listener = new EventListener(exchange, Optional.empty(), new EventId(0, 0));
+        EventSubscriber listener = new EventSubscriber(exchange, Optional.empty(), new EventId(0, 0));
         listener.send("retry: 1000\n\n");
         assertThat(listener.done()).isCompleted();
         listener.close();
-        EventListener closedFirst = new EventListener(exchange, Optional.empty(), new EventId(0, 0));
+        EventSubscriber closedFirst = new EventSubscriber(exchange, Optional.empty(), new EventId(0, 0));
         closedFirst.close();
         assertThat(closedFirst.done()).isCompleted();
     }

@@ -91,7 +91,8 @@ class FollowerIT {
         coordinator.log.follow(follower.uri("/"));
         Answer answer = asked.get(5, TimeUnit.MINUTES);
         assertThat(answer.status()).isEqualTo(200);
-        assertThat(answer.response().headers().firstValue(Routing.AGE_HEADER)).contains("42");
+        assertThat(answer.response().headers().firstValue(CoordinatorRouter.AGE_HEADER))
+                .contains("42");
     }
 
     @Test
@@ -129,7 +130,7 @@ class FollowerIT {
     @Test
     void forwardedRequestIsNotForwardedAgain() {
         Answer answer = follower.send(HttpRequest.newBuilder(follower.uri("/api/stores?forward=true"))
-                .header(Forwarding.HOPS_HEADER, "1")
+                .header(RequestForwarder.HOPS_HEADER, "1")
                 .header("Authorization", "Bearer " + ana)
                 .build());
         assertThat(answer.status()).isEqualTo(503);
@@ -143,10 +144,12 @@ class FollowerIT {
         follower.log.advertise(coordinator.uri("/"));
         HttpRequest.Builder request =
                 HttpRequest.newBuilder(follower.uri("/api/stores")).header("Authorization", "Bearer " + ana);
-        assertThat(follower.send(request.setHeader(Forwarding.HOPS_HEADER, "8").build())
+        assertThat(follower.send(request.setHeader(RequestForwarder.HOPS_HEADER, "8")
+                                .build())
                         .status())
                 .isEqualTo(200);
-        assertThat(follower.send(request.setHeader(Forwarding.HOPS_HEADER, "9").build())
+        assertThat(follower.send(request.setHeader(RequestForwarder.HOPS_HEADER, "9")
+                                .build())
                         .reason())
                 .isEqualTo("coordinator-moved");
     }
@@ -219,7 +222,8 @@ class FollowerIT {
         Answer answer = follower.get("/api/stores?stale=true", own);
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.json().path("ageMillis").asLong()).isEqualTo(42);
-        assertThat(answer.response().headers().firstValue(Routing.AGE_HEADER)).contains("42");
+        assertThat(answer.response().headers().firstValue(CoordinatorRouter.AGE_HEADER))
+                .contains("42");
         assertThat(answer.json().path("stores")).hasSize(6);
         assertThat(follower.get("/api/stores?stale=true", ana).status())
                 .as("a session that this copy does not contain yet")

@@ -128,10 +128,10 @@ final class HttpFixture implements AutoCloseable {
         scheme = web.tls().isPresent() ? "https" : "http";
         store = data;
         log = dataLog;
-        log.submit(CommandCodec.encode(DemoData.seed(Passwords.hashNow(BCRYPT_COST, DemoData.PASSWORD))))
+        log.submit(CommandCodec.encode(DemoData.seed(PasswordHasher.hashBlocking(BCRYPT_COST, DemoData.PASSWORD))))
                 .toCompletableFuture()
                 .join();
-        Services services = new Services(
+        RouteContext services = new RouteContext(
                 store,
                 log,
                 clock,
@@ -188,7 +188,7 @@ final class HttpFixture implements AutoCloseable {
         try {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
             String text = response.body();
-            JsonNode json = text.startsWith("{") ? Body.JSON.readTree(text) : Body.JSON.createObjectNode();
+            JsonNode json = text.startsWith("{") ? JsonBody.JSON.readTree(text) : JsonBody.JSON.createObjectNode();
             return new Answer(response.statusCode(), json, response);
         } catch (IOException e) {
             throw new AssertionError(e);

@@ -203,11 +203,11 @@ class HttpsIT {
 
     @Test
     void plainHttpToOtherMachineIsDetected() {
-        assertThat(Forwarding.isUnencryptedRemote(URI.create("http://192.0.2.1:8101")))
+        assertThat(RequestForwarder.isUnencryptedRemote(URI.create("http://192.0.2.1:8101")))
                 .isTrue();
-        assertThat(Forwarding.isUnencryptedRemote(URI.create("https://192.0.2.1:8101")))
+        assertThat(RequestForwarder.isUnencryptedRemote(URI.create("https://192.0.2.1:8101")))
                 .isFalse();
-        assertThat(Forwarding.isUnencryptedRemote(URI.create("http://127.0.0.1:8101")))
+        assertThat(RequestForwarder.isUnencryptedRemote(URI.create("http://127.0.0.1:8101")))
                 .isFalse();
     }
 }

@@ -380,7 +380,7 @@ class OpenApiIT {
         read("/api/openapi.json", "/api/openapi.json", 200);
         read("/health/live", "/health/live", 200);
         read("/health/ready", "/health/ready", 503);
-        server.http.markRehearsed();
+        server.http.markStarted();
         read("/health/ready", "/health/ready", 200);
         read("/metrics", "/metrics", 200);
         send("DELETE", "/api/session", "/api/session", seller, null, 200);

@@ -27,56 +27,56 @@ class RateTest {
 
     @Test
     void requestsAfterBurstAreLimitedToRate() {
-        RateLimit<String> limit = new RateLimit<>(new Rate(2, 3));
+        TokenBuckets<String> limit = new TokenBuckets<>(new Rate(2, 3));
         // the clock may overflow to negative values
         long now = Long.MAX_VALUE - SECOND;
         for (int i = 0; i < 3; i++) {
-            assertThat(limit.take("a", now)).isZero();
+            assertThat(limit.tryAcquire("a", now)).isZero();
         }
-        assertThat(limit.take("a", now)).isEqualTo(SECOND / 2);
-        assertThat(limit.take("b", now)).isZero();
-        assertThat(limit.take("a", now + SECOND / 2 - 1)).isEqualTo(1);
-        assertThat(limit.take("a", now + SECOND / 2)).isZero();
-        assertThat(limit.take("a", now + SECOND / 2)).isPositive();
+        assertThat(limit.tryAcquire("a", now)).isEqualTo(SECOND / 2);
+        assertThat(limit.tryAcquire("b", now)).isZero();
+        assertThat(limit.tryAcquire("a", now + SECOND / 2 - 1)).isEqualTo(1);
+        assertThat(limit.tryAcquire("a", now + SECOND / 2)).isZero();
+        assertThat(limit.tryAcquire("a", now + SECOND / 2)).isPositive();
         for (int i = 0; i < 3; i++) {
-            assertThat(limit.take("a", now + 10 * SECOND)).isZero();
+            assertThat(limit.tryAcquire("a", now + 10 * SECOND)).isZero();
         }
-        assertThat(limit.take("a", now + 10 * SECOND)).isPositive();
+        assertThat(limit.tryAcquire("a", now + 10 * SECOND)).isPositive();
     }
 
     @Test
     void clockThatIsSetBackMakesNobodyWait() {
-        RateLimit<String> limit = new RateLimit<>(new Rate(1, 2));
+        TokenBuckets<String> limit = new TokenBuckets<>(new Rate(1, 2));
         long tomorrow = 86_400 * SECOND;
-        assertThat(limit.take("a", tomorrow)).isZero();
-        assertThat(limit.take("a", tomorrow)).isZero();
-        assertThat(limit.take("a", 0)).isZero();
-        assertThat(limit.take("a", 0)).isZero();
-        assertThat(limit.take("a", 0)).isEqualTo(SECOND);
+        assertThat(limit.tryAcquire("a", tomorrow)).isZero();
+        assertThat(limit.tryAcquire("a", tomorrow)).isZero();
+        assertThat(limit.tryAcquire("a", 0)).isZero();
+        assertThat(limit.tryAcquire("a", 0)).isZero();
+        assertThat(limit.tryAcquire("a", 0)).isEqualTo(SECOND);
     }
 
     @Test
     void rejectedRequestsAreNotCounted() {
-        RateLimit<String> limit = new RateLimit<>(new Rate(1, 1));
-        assertThat(limit.take("a", 0)).isZero();
+        TokenBuckets<String> limit = new TokenBuckets<>(new Rate(1, 1));
+        assertThat(limit.tryAcquire("a", 0)).isZero();
         for (int i = 0; i < 100; i++) {
-            assertThat(limit.take("a", 1)).isPositive();
+            assertThat(limit.tryAcquire("a", 1)).isPositive();
         }
-        assertThat(limit.take("a", SECOND)).isZero();
+        assertThat(limit.tryAcquire("a", SECOND)).isZero();
     }
 
     @Test
     void removedCallerStartsAnew() {
-        RateLimit<String> limit = new RateLimit<>(new Rate(1, 1));
+        TokenBuckets<String> limit = new TokenBuckets<>(new Rate(1, 1));
         for (int i = 0; i < 100; i++) {
-            assertThat(limit.take("a", 0)).isZero();
+            assertThat(limit.tryAcquire("a", 0)).isZero();
             limit.remove("a");
         }
     }
 
     @Test
     void unfinishedAttemptsCountAsFailures() {
-        RateLimit<String> limit = new RateLimit<>(new Rate(1, AccountRoutes.MAX_FAILURES));
+        TokenBuckets<String> limit = new TokenBuckets<>(new Rate(1, AccountRoutes.MAX_FAILURES));
         HttpFixture.ManualClock clock = new HttpFixture.ManualClock();
         for (int i = 0; i < AccountRoutes.MAX_FAILURES; i++) {
             limit.countAttempt("a", clock, "failed logins with this CPF");
@@ -87,23 +87,25 @@ class RateTest {
 
     @Test
     void numberOfRememberedCallersIsBounded() {
-        RateLimit<Integer> limit = new RateLimit<>(new Rate(1, 1));
-        assertThat(limit.take(-1, 0)).isZero();
-        for (int i = 0; i < 3 * RateLimit.MAX_CALLERS; i++) {
-            assertThat(limit.take(i, 0)).isZero();
+        TokenBuckets<Integer> limit = new TokenBuckets<>(new Rate(1, 1));
+        assertThat(limit.tryAcquire(-1, 0)).isZero();
+        for (int i = 0; i < 3 * TokenBuckets.MAX_CALLERS; i++) {
+            assertThat(limit.tryAcquire(i, 0)).isZero();
         }
-        assertThat(limit.size()).isEqualTo(RateLimit.MAX_CALLERS);
-        assertThat(limit.take(3 * RateLimit.MAX_CALLERS - 1, 0)).isPositive();
-        assertThat(limit.take(-1, 0))
+        assertThat(limit.size()).isEqualTo(TokenBuckets.MAX_CALLERS);
+        assertThat(limit.tryAcquire(3 * TokenBuckets.MAX_CALLERS - 1, 0)).isPositive();
+        assertThat(limit.tryAcquire(-1, 0))
                 .as("the one seen longest ago is forgotten")
                 .isZero();
     }
 
     @Test
     void ipv6NetworkCountsAsOneCaller() {
-        assertThat(Clients.network("192.0.2.7")).isEqualTo("192.0.2.7");
-        assertThat(Clients.network("2001:db8:1:2::1")).isEqualTo(Clients.network("[2001:db8:1:2:ffff::9]"));
-        assertThat(Clients.network("2001:db8:1:2::1")).isNotEqualTo(Clients.network("2001:db8:1:3::1"));
-        assertThat(Clients.network("fe80::1%eth0")).isEqualTo(Clients.network("fe80::2"));
+        assertThat(ClientIdentifier.network("192.0.2.7")).isEqualTo("192.0.2.7");
+        assertThat(ClientIdentifier.network("2001:db8:1:2::1"))
+                .isEqualTo(ClientIdentifier.network("[2001:db8:1:2:ffff::9]"));
+        assertThat(ClientIdentifier.network("2001:db8:1:2::1"))
+                .isNotEqualTo(ClientIdentifier.network("2001:db8:1:3::1"));
+        assertThat(ClientIdentifier.network("fe80::1%eth0")).isEqualTo(ClientIdentifier.network("fe80::2"));
     }
 }

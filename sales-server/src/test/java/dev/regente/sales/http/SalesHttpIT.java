@@ -621,7 +621,7 @@ class SalesHttpIT {
     void nodeIsReadyOnlyAfterRehearsal() {
         assertThat(server.get("/health/live", null).status()).isEqualTo(200);
         assertThat(server.get("/health/ready", null).status()).isEqualTo(503);
-        server.http.markRehearsed();
+        server.http.markStarted();
         assertThat(server.get("/health/ready", null).status()).isEqualTo(200);
         server.log.follow(null);
         assertThat(server.get("/health/ready", null).json().path("detail").asText())

@@ -176,7 +176,7 @@ class SalesServerIT {
 
     @Test
     void sampleDataIsLoadedOnce() {
-        String hash = Passwords.hashNow(HttpFixture.BCRYPT_COST, DemoData.PASSWORD);
+        String hash = PasswordHasher.hashBlocking(HttpFixture.BCRYPT_COST, DemoData.PASSWORD);
         server.log
                 .submit(CommandCodec.encode(DemoData.seed(hash)))
                 .toCompletableFuture()

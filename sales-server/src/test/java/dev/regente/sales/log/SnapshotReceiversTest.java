@@ -21,7 +21,7 @@ class SnapshotReceiversTest {
 
     private long truncatableAt(long index, long nanos) {
         applied = index;
-        return receivers.truncatableIndex(index, nanos);
+        return receivers.updateCompactionLimit(index, nanos);
     }
 
     @Test

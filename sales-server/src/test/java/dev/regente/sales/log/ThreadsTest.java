@@ -30,7 +30,7 @@ class ThreadsTest {
     @Test
     void errorsReachHandlerAndRepetitionGoesOn() throws Exception {
         List<Integer> calls = new ArrayList<>();
-        Runnable task = Threads.repeatable(() -> {
+        Runnable task = Threads.guarded(() -> {
             calls.add(calls.size());
             switch (calls.size()) {
                 case 1 -> throw new IllegalStateException("a defect");

@@ -23,7 +23,7 @@ class LearnerTest {
 
     @Test
     void newDiskIsSilentUntilAdmittedAndThenUsesItsToken() {
-        TestReplica node = TestReplica.newDisk(ReplicaStart.WAITS);
+        TestReplica node = TestReplica.newDisk(VotingStatus.WAITS);
         node.receive(N2, new Promise(1));
         assertThat(node.output()).isEmpty();
         node.receive(N2, new Append(1, Position.START, entries(1, 1), 0, 0));
@@ -40,7 +40,7 @@ class LearnerTest {
 
     /** A learner; the other nodes hold at most three entries, and promised at most term 4. */
     private static TestReplica learner() {
-        TestReplica node = TestReplica.newDisk(ReplicaStart.LEARNS);
+        TestReplica node = TestReplica.newDisk(VotingStatus.LEARNS);
         node.receive(N2, new LogEndReply(node.nonce(), 3, 2, true));
         node.receive(N3, new LogEndReply(node.nonce(), 2, 4, true));
         node.makeDurable();
@@ -49,8 +49,8 @@ class LearnerTest {
 
     @Test
     void learnerCopiesNothingUntilAllOthersAnswered() {
-        TestReplica node = TestReplica.newDisk(ReplicaStart.LEARNS);
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
+        TestReplica node = TestReplica.newDisk(VotingStatus.LEARNS);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
         node.receive(N2, new LogEndReply(node.nonce(), 3, 2, true));
         node.receive(N2, new Append(2, Position.START, entries(1, 1, 2), 2, 0));
         assertThat(node.output()).as("n3 has not answered").isEmpty();
@@ -78,14 +78,14 @@ class LearnerTest {
         node.makeDurable();
         assertThat(node.kernel().log().status())
                 .as("all up to the mark is not enough")
-                .isEqualTo(ReplicaStart.LEARNS);
+                .isEqualTo(VotingStatus.LEARNS);
         node.receive(N3, new Append(4, new Position(2, 3), entries(4, 4), 3, 0));
         node.makeDurable();
         assertThat(node.kernel().log().status())
                 .as("nor an entry above it that is not known to be committed")
-                .isEqualTo(ReplicaStart.LEARNS);
+                .isEqualTo(VotingStatus.LEARNS);
         node.receive(N3, new Append(4, new Position(4, 4), List.of(), 4, 0));
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.VOTES);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
         node.makeDurable();
         node.receive(N2, new Promise(5));
         node.makeDurable();
@@ -94,10 +94,10 @@ class LearnerTest {
 
     @Test
     void allNodesVoteIfAllDisksAreNew() {
-        TestReplica node = TestReplica.newDisk(ReplicaStart.LEARNS);
+        TestReplica node = TestReplica.newDisk(VotingStatus.LEARNS);
         node.receive(N2, new LogEndReply(node.nonce(), 0, 0, false));
         node.receive(N3, new LogEndReply(node.nonce(), 0, 0, false));
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.VOTES);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
     }
 
     @Test
@@ -136,14 +136,14 @@ class LearnerTest {
     @Test
     void returnedDiskVotesAtOnceIfNobodyHasMore() {
         TestReplica node = returned(new Position(2, 3), new Position(1, 2), 1, 1, 2);
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.VOTES);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
         List<Value> disk = node.disk();
         assertThat(TestReplica.restarted(COPY, disk).kernel().log().status())
                 .as("the same copy is known")
-                .isEqualTo(ReplicaStart.VOTES);
+                .isEqualTo(VotingStatus.VOTES);
         assertThat(TestReplica.restarted(COPY + 1, disk).kernel().log().status())
                 .as("another copy")
-                .isEqualTo(ReplicaStart.LEARNS);
+                .isEqualTo(VotingStatus.LEARNS);
     }
 
     /** The disk may have had entries and promises after it was copied. */
@@ -185,7 +185,7 @@ class LearnerTest {
     @Test
     void returnedDiskHelpsOnlyTheNewestLogUntilItHasCaughtUp() {
         TestReplica node = returned(new Position(1, 5), new Position(2, 3), 1, 1);
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
         node.receive(N2, new Promise(4));
         node.makeDurable();
         assertThat(node.output())
@@ -196,7 +196,7 @@ class LearnerTest {
         assertThat(node.output()).containsExactly("to n3 Promised[term=4, position=1.2]");
         node.receive(N3, new Append(4, new Position(1, 2), entries(3, 2), 0, 1));
         node.makeDurable();
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.VOTES);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
     }
 
     /** A copy with the same marks as the original: only the coordinator notices. */
@@ -207,7 +207,7 @@ class LearnerTest {
         assertThat(node.output()).as("it has that entry").isEmpty();
         node.receive(N2, LogEndReply.reminder(3));
         assertThat(node.output()).contains("notice Eligible[eligible=false, reason=returned-from-copy]");
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
     }
 
     /** The clone may have acknowledged entries that this log lacks. */
@@ -219,7 +219,7 @@ class LearnerTest {
                 .contains("notice Eligible[eligible=false, reason=returned-from-copy]");
         node.makeDurable();
         assertThat(node.output()).noneMatch(each -> each.contains("Promised"));
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.LEARNS);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.LEARNS);
 
         long first = node.nonce();
         answer(node, N2, new Position(1, 2));
@@ -242,7 +242,7 @@ class LearnerTest {
     void eachReturnNeedsNewAnswers() {
         TestReplica node = returned(new Position(1, 2), new Position(1, 2), 1, 1);
         long first = node.nonce();
-        assertThat(node.kernel().log().status()).isEqualTo(ReplicaStart.VOTES);
+        assertThat(node.kernel().log().status()).isEqualTo(VotingStatus.VOTES);
         node.receive(N2, LogEndReply.reminder(9));
         assertThat(node.nonce()).isNotEqualTo(first);
         node.makeDurable();

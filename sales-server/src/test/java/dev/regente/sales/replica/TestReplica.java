@@ -38,13 +38,13 @@ final class TestReplica implements Host<ReplicaMessage> {
     private long tickets;
     private long now;
 
-    private TestReplica(ReplicaStart onNewDisk) {
+    private TestReplica(VotingStatus onNewDisk) {
         kernel = new ReplicaKernel(Roster.of(3), N1, SMALL, 0, Position.START, onNewDisk);
         kernel.on(new Event.Started<>(new Restored(Map.of()), 7), this);
     }
 
     /** Node 1 of three, with a new disk and this start state. */
-    static TestReplica newDisk(ReplicaStart start) {
+    static TestReplica newDisk(VotingStatus start) {
         return new TestReplica(start);
     }
 

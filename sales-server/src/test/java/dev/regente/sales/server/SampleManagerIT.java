@@ -10,7 +10,7 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.Passwords;
+import dev.regente.sales.http.PasswordHasher;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,7 +48,7 @@ class SampleManagerIT {
         try (SalesNode node = start(peers, "--demo-data")) {
             await("the sample manager logs in", () -> logIn(node, LUCAS, "demo").status() == 200);
         }
-        User rosa = new User(new Cpf(ROSA), "Rosa", 1970, Role.MANAGER, Passwords.hashNow(4, "secret"));
+        User rosa = new User(new Cpf(ROSA), "Rosa", 1970, Role.MANAGER, PasswordHasher.hashBlocking(4, "secret"));
         new FirstManagerFile(dir).write(new Command.FirstManager(rosa, 1));
         try (SalesNode node = start(peers, "--advertise=https://sales.example.org")) {
             await("the new manager logs in", () -> logIn(node, ROSA, "secret").status() == 200);

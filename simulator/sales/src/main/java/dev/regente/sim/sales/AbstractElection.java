@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Replicas under an abstract election that promises only that a token has one holder. Any node may get any token, at
- * any time and in any order, so several may lead at once. After a phase of faults and requests comes a calm one, in
- * which the node with the highest token must serve, and a proposal must be committed on all nodes.
+ * Simulates replicas under a worst-case election, which guarantees only that each token has one holder. Any node may
+ * get any token at any time, so several nodes may lead at once. A phase of random requests and faults is followed by a
+ * calm phase without faults. In the calm phase the node with the highest token must serve, and a proposal must be
+ * committed on all nodes.
  */
 final class AbstractElection implements Program, SystemRun {
     private static final String PART = ReplicaChecker.PART;
@@ -34,7 +35,7 @@ final class AbstractElection implements Program, SystemRun {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000_000_000;
 
-    /** Time from the begin of the calm phase until a new token serves and its proposal is on all nodes. */
+    /** The length of the calm phase, in which a new coordinator must commit a proposal on all nodes. */
     static final long CALM_NANOS = 5 * SECOND;
 
     private final Roster roster;
@@ -99,7 +100,7 @@ final class AbstractElection implements Program, SystemRun {
         return List.of(checker, new AtEnd());
     }
 
-    /** The checker without the check at the end, for runs that stop before the calm phase. */
+    /** Returns the checker without the check at the end, for runs that stop before the calm phase. */
     Checker checker() {
         return checker;
     }
@@ -145,32 +146,32 @@ final class AbstractElection implements Program, SystemRun {
         }
         draw = simulation.choices().stream("workload/storm");
         simulation.at(0, this::step);
-        simulation.at(untilNanos() - CALM_NANOS, this::calm);
+        simulation.at(untilNanos() - CALM_NANOS, this::startCalmPhase);
     }
 
-    /** Sets the simulation of the nodes; for tests without the workload. */
+    /** Attaches the simulation without scheduling the workload, for tests that inject their own events. */
     void runIn(Simulation simulation) {
         world = simulation;
     }
 
-    /** The latest end of the phase with faults. */
+    /** Returns the latest end of the phase with faults. */
     long stormNanos() {
         return storm.steps() * storm.gapMicros() * MICRO;
     }
 
-    /** The latest end of the run. */
+    /** Returns the latest end of the run. */
     long untilNanos() {
         return stormNanos() + 2 * storm.lastingMicros() * MICRO + CALM_NANOS;
     }
 
     private void step(Simulation sim) {
         if (stepsLeft-- > 0) {
-            act(sim);
+            performRandomAction(sim);
             sim.at(sim.now() + draw.between(0, storm.gapMicros()) * MICRO, this::step);
         }
     }
 
-    private void act(Simulation sim) {
+    private void performRandomAction(Simulation sim) {
         NodeId node = anyNode();
         switch (drawAct()) {
             case NEW_TOKEN -> giveToken(sim, highest + 1 + draw.choose(2), node);
@@ -208,7 +209,7 @@ final class AbstractElection implements Program, SystemRun {
             }
             case PAUSE -> sim.pause(node, drawDuration());
             case RETURN_DISK -> {
-                // with more than one, entries could be lost that no disk has any more
+                // Always restore the same node's disk. Restoring several could legitimately lose entries.
                 NodeId returning = sim.nodes().get(0);
                 sim.crash(returning, false);
                 failed.remove(returning);
@@ -238,7 +239,10 @@ final class AbstractElection implements Program, SystemRun {
         return draw.between(0, storm.lastingMicros()) * MICRO;
     }
 
-    /** Gives a token to this node, or again to its holder if it has one ({@code one-leader-per-term}). */
+    /**
+     * Gives a new token to this node. A token that was given before goes to its first holder again, because each token
+     * has one holder.
+     */
     private void giveToken(Simulation sim, long token, NodeId node) {
         highest = Math.max(highest, token);
         sim.ask(holders.computeIfAbsent(token, unused -> node), PART, new ReplicaAsk.Lead(token));
@@ -274,7 +278,7 @@ final class AbstractElection implements Program, SystemRun {
 
     // ---- the calm phase, without faults
 
-    private void calm(Simulation sim) {
+    private void startCalmPhase(Simulation sim) {
         sim.healAll();
         failed.forEach(node -> sim.crash(node, false));
         for (NodeId node : sim.nodes()) {
@@ -282,7 +286,7 @@ final class AbstractElection implements Program, SystemRun {
             sim.restart(node);
         }
         NodeId last = anyNode();
-        sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, eligible(s, last)));
+        sim.at(sim.now() + SECOND, s -> giveToken(s, highest + 1, votingNode(s, last)));
         sim.at(sim.now() + 3 * SECOND, s -> {
             propose(s, holders.get(highest), ++values);
             lastRequest = requests;
@@ -290,7 +294,7 @@ final class AbstractElection implements Program, SystemRun {
     }
 
     /** Returns this node, or one that votes: no election gives a token to a node that must catch up first. */
-    private static NodeId eligible(Simulation sim, NodeId node) {
+    private static NodeId votingNode(Simulation sim, NodeId node) {
         return sim.kernel(node, PART, ReplicaKernel.class).votes()
                 ? node
                 : sim.nodes().stream()

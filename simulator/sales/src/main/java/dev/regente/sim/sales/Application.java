@@ -13,7 +13,10 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 
-/** A simulated node's application: applies each committed entry once, in order, and makes each state durable. */
+/**
+ * The state machine on top of a simulated replica. It applies each committed entry once, in order, and persists its
+ * state after each one.
+ */
 abstract class Application implements Kernel<Void> {
     static final String PART = "app";
     static final String STORE = "applied";
@@ -24,7 +27,7 @@ abstract class Application implements Kernel<Void> {
     /** The state up to this index is durable. */
     record Durable(long index) implements Notice {}
 
-    /** The installed snapshot is durable. */
+    /** The installed snapshot is now durable. */
     record TookOver(Position position) implements Notice {}
 
     private Position applied = Position.START;
@@ -44,12 +47,12 @@ abstract class Application implements Kernel<Void> {
         return applied;
     }
 
-    /** The applied position on a disk. */
+    /** Returns the applied position on a disk. */
     static Position appliedOn(List<Value> records) {
         return position(records, "applied");
     }
 
-    /** The position of the last snapshot installed on a disk. */
+    /** Returns the position of the last snapshot installed on a disk. */
     static Position installedOn(List<Value> records) {
         return position(records, "installed");
     }
@@ -68,7 +71,7 @@ abstract class Application implements Kernel<Void> {
                 : Optional.empty();
     }
 
-    /** Advances to this entry; false if it was applied before. */
+    /** Advances the applied position to this entry. Returns false if it was already applied. */
     final boolean advance(Position next) {
         if (next.index() <= applied.index()) {
             return false;
@@ -78,7 +81,7 @@ abstract class Application implements Kernel<Void> {
         return true;
     }
 
-    /** Advances to a snapshot up to this position; false if it has nothing new. */
+    /** Advances the applied position to the end of a snapshot. Returns false if the snapshot is not newer. */
     final boolean install(Position position) {
         if (position.index() <= applied.index()) {
             return false;

@@ -9,7 +9,7 @@ import dev.regente.sim.core.Program;
 import dev.regente.sim.core.World;
 import java.util.List;
 
-/** An application without content: it only counts entries. */
+/** A simulated application that ignores payloads and tracks only the applied position. */
 final class EmptyApplication extends Application {
 
     /** Applies a committed entry. */

@@ -7,7 +7,10 @@ import dev.regente.sim.core.RecordReader;
 import java.util.Map;
 import java.util.function.Function;
 
-/** The names that classes of the sales system had in released versions, whose recorded runs contain their hashes. */
+/**
+ * Maps renamed classes of the sales system to their names in earlier releases. Recorded runs contain hashes of class
+ * names, and must still replay.
+ */
 public final class FormerNames implements RecordReader {
     private static final Map<Class<?>, String> NAMES = Map.of(
             Sale.Details.class, "More",

@@ -19,7 +19,7 @@ import dev.regente.sales.replica.ReplicaAsk;
 import dev.regente.sales.replica.ReplicaConfig;
 import dev.regente.sales.replica.ReplicaKernel;
 import dev.regente.sales.replica.ReplicaRule;
-import dev.regente.sales.replica.ReplicaStart;
+import dev.regente.sales.replica.VotingStatus;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Program;
 import dev.regente.sim.core.Simulation;
@@ -36,8 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A run of complete sales nodes: on each an election at level {@code tokens}, a replica and an application, connected
- * as in the server. Subclasses define the application, the clients and the checks.
+ * The base class for simulations of complete sales nodes. Each node runs an election at the safety level {@code
+ * tokens}, a replica and an application, wired together as in the server. Subclasses define the application, the
+ * clients and the checks.
  */
 abstract class NodesRun implements Program, SystemRun {
     static final String ELECTION = "election";
@@ -45,7 +46,7 @@ abstract class NodesRun implements Program, SystemRun {
 
     private static final ReplicaConfig.Limits LIMITS = new ReplicaConfig.Limits(8, 2_000, 256, 4, 64, 40, 8, 2_000);
 
-    /** The principal takes the lead back after it has been stable for this time. */
+    /** The principal (the preferred leader) takes leadership back after it has been stable for this time. */
     private static final long HOLD_DOWN_NANOS = 3_000_000_000L;
 
     final Scenario scenario;
@@ -54,13 +55,13 @@ abstract class NodesRun implements Program, SystemRun {
     boolean hasFixedMembers;
     Simulation world;
 
-    /** @param removed the rules that the replicas break */
+    /** Creates a run whose replicas have the given safety rules switched off. */
     NodesRun(Scenario scenario, Set<ReplicaRule> removed) {
         this.scenario = scenario;
         this.removed = removed;
         this.hasFixedMembers = !scenario.changesMembers();
         this.operator = new MemberOperator(scenario, false, (leader, next) -> replica(world, leader)
-                .whyMembersStay(next)
+                .membershipChangeBlocker(next)
                 .isEmpty());
     }
 
@@ -96,7 +97,7 @@ abstract class NodesRun implements Program, SystemRun {
                 index,
                 installed,
                 removed,
-                members.votes(node) ? ReplicaStart.VOTES : ReplicaStart.WAITS);
+                members.votes(node) ? VotingStatus.VOTES : VotingStatus.WAITS);
     }
 
     @Override
@@ -155,7 +156,10 @@ abstract class NodesRun implements Program, SystemRun {
         return this;
     }
 
-    /** The claims of the election. Those of the replica and the application hold without assumptions. */
+    /**
+     * Returns the assumptions behind the election's guarantees. The guarantees of the replica and the application need
+     * none.
+     */
     @Override
     public final Optional<Map<String, Set<Assumption>>> claims() {
         return Optional.of(ElectionClaims.of(SafetyLevel.TOKENS));
@@ -166,21 +170,24 @@ abstract class NodesRun implements Program, SystemRun {
         return Purpose.OTHER;
     }
 
-    /** The nodes that accept proposals, perhaps with a former coordinator that does not know its successor yet. */
+    /**
+     * Returns the nodes that accept proposals. They may include a former coordinator that has not yet heard of its
+     * successor.
+     */
     static List<NodeId> serving(World seen) {
         return seen.nodes().stream()
                 .filter(node -> seen.isUp(node) && replica(seen, node).serves())
                 .toList();
     }
 
-    /** Returns the node for a client's request: mostly one that serves. */
+    /** Picks the node for a client's request, usually one that serves. */
     static NodeId chooseNode(World seen, Choices.Stream draw) {
         List<NodeId> serving = serving(seen);
         List<NodeId> among = serving.isEmpty() || draw.choose(8) == 7 ? seen.nodes() : serving;
         return among.get(draw.choose(among.size()));
     }
 
-    /** The serving node with the newest term. */
+    /** Returns the serving node with the newest term. */
     @Override
     public final Optional<NodeId> leader(World seen) {
         return serving(seen).stream()

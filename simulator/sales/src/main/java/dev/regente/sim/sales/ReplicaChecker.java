@@ -22,15 +22,20 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Checks a replicated log, by the names of the model: {@code Agreement} (one entry per committed index),
- * {@code NoDouble} (one index per proposal), {@code NoLoss} (every serving coordinator of a term not smaller than the
- * committing one has the entry), {@code NotTruncated} (no node truncates at or below its known commit index),
- * {@code Copies} (a committed entry stays durable on a majority that promised at least the committing term). Also
- * {@code InOrder}: a node publishes entries one by one; {@code Linearizable}: a confirmed read sees all that was
- * acknowledged before.
+ * Checks the safety properties of the replicated log during a simulation. The names are those of the TLA+ model.
  *
- * <p>Not checked, as it is false: "no committed entry is ever truncated". A slow node may follow a stale coordinator,
- * and truncate a copy that was never counted.
+ * <ul>
+ *   <li>{@code Agreement}: each committed index has one entry.
+ *   <li>{@code NoDouble}: each proposal is committed at one index at most.
+ *   <li>{@code NoLoss}: a committed entry is in the log of every serving coordinator of the same or a later term.
+ *   <li>{@code NotTruncated}: no node truncates its log at or below its commit index.
+ *   <li>{@code Copies}: a committed entry stays durable on a majority that promised at least the committing term.
+ *   <li>{@code InOrder}: a node publishes entries without gaps.
+ *   <li>{@code Linearizable}: a confirmed read sees everything that was acknowledged before it.
+ * </ul>
+ *
+ * <p>The checker does not require that no copy of a committed entry is ever truncated, because that is false. A slow
+ * node may follow a stale coordinator, and truncate a copy that never counted towards the majority.
  */
 final class ReplicaChecker implements Checker {
     static final String PART = "replica";
@@ -46,10 +51,13 @@ final class ReplicaChecker implements Checker {
         long promised;
         long published;
         long commit;
-        /** Whether it returned from an older copy, and its node may not have copied again what it lacks. */
+        /** Whether the disk was restored from an older copy, and its node has not caught up since. */
         boolean returned;
 
-        /** Applies a record; returns the first index whose entry it changed, or a huge one if it changed none. */
+        /**
+         * Applies a journal record. Returns the first index whose entry may have been removed, or {@code
+         * Long.MAX_VALUE} if there is none.
+         */
         long apply(Value.Rec rec) {
             switch (rec.name()) {
                 case "append" -> log.add(new Entry(rec.num("term"), (Value.Bytes) rec.get("payload")));
@@ -67,7 +75,7 @@ final class ReplicaChecker implements Checker {
                 }
                 case "promise" -> promised = Math.max(promised, rec.num("term"));
                 default -> {
-                    // the status of the disk
+                    // Other records hold the voting status, which is not checked.
                 }
             }
             return Long.MAX_VALUE;
@@ -77,7 +85,7 @@ final class ReplicaChecker implements Checker {
             if (promised < fact.by()) {
                 return false;
             }
-            // dropped entries are in the application's state, which was durable before
+            // Compacted entries count as held, because the application's state was durable before the compaction.
             return index < base.index()
                     || (index == base.index() && base.term() == fact.entry().term())
                     || (index > base.index()
@@ -100,7 +108,10 @@ final class ReplicaChecker implements Checker {
         this(() -> true);
     }
 
-    /** @param votersAreFixed whether the members are still those of the settings; otherwise {@code Copies} is not checked */
+    /**
+     * Creates a checker. {@code Copies} is checked only while {@code votersAreFixed} reports that the membership has
+     * never changed.
+     */
     ReplicaChecker(BooleanSupplier votersAreFixed) {
         this.votersAreFixed = votersAreFixed;
     }
@@ -109,7 +120,7 @@ final class ReplicaChecker implements Checker {
         return committed.isEmpty() ? 0 : committed.lastKey();
     }
 
-    /** The acknowledged requests and their indexes. */
+    /** Returns the acknowledged requests and their indexes. */
     Map<Long, Long> acknowledged() {
         return acknowledged;
     }
@@ -177,7 +188,7 @@ final class ReplicaChecker implements Checker {
         }
     }
 
-    /** Checks an entry that a node knows to be committed by the coordinator of this term. */
+    /** Checks an entry that a node has just learned is committed. */
     private void onCommitted(NodeId node, long index, Fact fact, World world) {
         Fact known = committed.get(index);
         if (known != null && !known.entry().equals(fact.entry())) {

@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Replicas under an abstract election that promises only that a token has one holder. Any node may get any token, at
- * any time and in any order; a serving node may be asked to write the next value.
+ * Defines a cluster of replicas for exhaustive state-space search. The election guarantees only that each token has one
+ * holder, so any node may get any token at any time. A serving node may be asked to write the next value.
  */
 final class ReplicaCluster implements ExploredCluster {
     private final List<NodeId> nodes;
@@ -37,9 +37,10 @@ final class ReplicaCluster implements ExploredCluster {
     /**
      * Creates a cluster.
      *
-     * @param rejoins whether a node that lost its disk takes part again, which the product does not allow
-     * @param entries the most entries per message
-     * @param holders the only nodes to get the tokens 1, 2 and so on; empty for any. For a search, not for a proof
+     * @param rejoins whether a node that lost its disk votes again at once, which the real server does not allow
+     * @param entries the maximum number of entries per message
+     * @param holders the nodes that get the tokens 1, 2 and so on; empty for any node. Fixing them helps to find a bug
+     *     quickly, but proves nothing
      */
     ReplicaCluster(
             int size, int terms, int values, Set<ReplicaRule> removed, boolean rejoins, int entries, int... holders) {
@@ -50,7 +51,7 @@ final class ReplicaCluster implements ExploredCluster {
         this.removed = Set.copyOf(removed);
         this.rejoins = rejoins;
         this.holders = holders.clone();
-        // a search fires timers at any moment, so fixed times give it every resend, with fewer states
+        // The search fires timers at any moment, so fixed resend times cover every resend with fewer states.
         this.config = new ReplicaConfig(
                 ReplicaConfig.Timing.DEFAULTS,
                 new ReplicaConfig.Limits(entries, 1_000, 64, 2, 64, 20, 10_000, 8 * 1024 * 1024),
@@ -83,7 +84,7 @@ final class ReplicaCluster implements ExploredCluster {
     }
 
     /**
-     * The requests so far of the election and the clients.
+     * The requests that the election and the clients have made so far.
      *
      * @param values the number of proposals
      * @param given the holder of each token
@@ -112,7 +113,7 @@ final class ReplicaCluster implements ExploredCluster {
                 more.put(token, node);
                 all.add(new Asking(new ReplicaAsk.Lead(token), new Asked(asked.values(), more)));
             } else if (holder != null && holder == node && token == promised && token != leads) {
-                // the election may give the token again to a restarted process
+                // The election may give the token again to a restarted process.
                 all.add(new Asking(new ReplicaAsk.Lead(token), asked));
             }
         }

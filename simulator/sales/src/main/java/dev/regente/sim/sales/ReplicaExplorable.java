@@ -11,7 +11,10 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The kernel of the sales log, for {@code sim explore sales-replica}. */
+/**
+ * Makes the sales log's replica kernel available to {@code sim explore sales-replica}, which searches its states
+ * exhaustively.
+ */
 public final class ReplicaExplorable implements Explorable {
     @Override
     public String name() {
@@ -23,7 +26,9 @@ public final class ReplicaExplorable implements Explorable {
         return "replicas of the sales log under an election that promises only one holder per token";
     }
 
-    /** The bounds of the TLA+ model: three terms, two values, one crash, and writes that are durable at once. */
+    /**
+     * Returns the bounds of the TLA+ model: three terms, two values, one crash, and writes that are durable at once.
+     */
     @Override
     public Bounds standard() {
         return Bounds.NONE

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The checks of {@link ReplicaChecker} for exploration, by the same names. Their memory is the committed entries; all
- * else is read from the nodes.
+ * Checks the properties of {@link ReplicaChecker} during a state-space search. The checks remember only the committed
+ * entries, and read everything else from the nodes' states.
  */
 final class ReplicaStateChecks implements StateChecks {
     /** The committed entries by index, each with the smallest term under which it is known to be committed. */
@@ -29,7 +29,8 @@ final class ReplicaStateChecks implements StateChecks {
      * The facts about one node that the checks of a state need.
      *
      * @param serves the node's term if it serves, else 0
-     * @param excused whether the node lost its disk, or it returned from a copy, like the learner of the TLA+ model
+     * @param excused whether the node's disk was lost or restored from a copy. Such a node need not have committed
+     *     entries, like the learner in the TLA+ model
      */
     private record Node(long serves, List<Entry> log, ReplicaChecker.Disk disk, boolean excused) {}
 

@@ -6,7 +6,10 @@ import dev.regente.sim.scenario.Scenario;
 import dev.regente.sim.scenario.ScenarioException;
 import java.util.Set;
 
-/** Replicas under an abstract election. The scenario's workload names the {@link Storm}. */
+/**
+ * The simulator's system {@code replicas}, which runs an {@link AbstractElection}. The scenario's workload names the
+ * {@link Storm}.
+ */
 public final class ReplicaSystem implements SystemUnderTest {
     @Override
     public String name() {

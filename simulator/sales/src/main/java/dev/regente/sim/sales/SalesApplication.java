@@ -8,7 +8,10 @@ import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.replica.Position;
 
-/** An application with the real rules of the shop: decides the entries, and answers the requests. */
+/**
+ * A simulated application with the real business rules. It applies committed commands to a {@link SalesBook}, and
+ * answers reads.
+ */
 final class SalesApplication extends Application {
 
     /** Applies a committed entry; {@code request} as in {@link ReplicaNotice.Committed}. */
@@ -17,7 +20,7 @@ final class SalesApplication extends Application {
     /** Installs a snapshot of another node up to this position. */
     record TakeOver(Position position, Value book) implements Ask {}
 
-    /** Requests a sale as it is now; an empty id requests the total. */
+    /** Reads the current state of a sale, or the total if the id is empty. */
     record Look(long request, String sale) implements Ask {}
 
     /** The decision about a request. */

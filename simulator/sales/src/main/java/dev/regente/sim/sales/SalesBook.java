@@ -6,7 +6,7 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
-import dev.regente.sales.domain.MapState;
+import dev.regente.sales.domain.InMemoryState;
 import dev.regente.sales.domain.Sale;
 import dev.regente.sales.domain.SalesMachine;
 import java.time.LocalDate;
@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** One simulated node's sales under the shop's rules: one seller, one store, and one manager who voids sales. */
+/**
+ * One simulated node's sales, kept by the real {@link SalesMachine}. The simulation uses one seller, one store, and one
+ * manager who voids sales.
+ */
 class SalesBook {
     private static final Cpf SELLER = new Cpf("12345678901");
     private static final Cpf MANAGER = new Cpf("56789012345");
@@ -23,7 +26,7 @@ class SalesBook {
     private static final LocalDate DAY = LocalDate.of(2026, 3, 1);
     private static final Sale.Voiding VOIDING = new Sale.Voiding(MANAGER, "a mistake", 1);
 
-    private MapState state;
+    private InMemoryState state;
     private SalesMachine machine;
     private final Set<String> ids = new TreeSet<>();
 
@@ -53,7 +56,7 @@ class SalesBook {
     }
 
     private void clear() {
-        state = new MapState();
+        state = new InMemoryState();
         machine = new SalesMachine(state);
         Command.Seed shop = DemoData.seed("hash");
         machine.apply(0, new Command.Seed(shop.users(), shop.chains(), shop.stores(), List.of()));

@@ -6,7 +6,7 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
-/** Complete sales nodes, see {@link SalesNodes}. */
+/** The simulator's system {@code sales-nodes}, which runs {@link SalesNodes}. */
 public final class SalesNodeSystem implements SystemUnderTest {
 
     private final Set<ReplicaRule> removed;
@@ -16,7 +16,7 @@ public final class SalesNodeSystem implements SystemUnderTest {
         this(Set.of());
     }
 
-    /** Creates a system whose replicas break these rules: the violations then show what the rules are for. */
+    /** Creates a system whose replicas have these safety rules switched off, to show what each rule prevents. */
     SalesNodeSystem(Set<ReplicaRule> removed) {
         this.removed = removed;
     }

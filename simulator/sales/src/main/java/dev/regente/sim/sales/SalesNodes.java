@@ -18,7 +18,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Complete sales nodes with busy clients. Checks the promises of replica, application and election. */
+/**
+ * Simulates complete sales nodes under client load, and checks the guarantees of the replica, the application and the
+ * election.
+ */
 final class SalesNodes extends NodesRun {
     private static final long MILLI = 1_000_000;
     private static final long SECOND = 1_000 * MILLI;
@@ -26,10 +29,13 @@ final class SalesNodes extends NodesRun {
     /** Faults end this long before the end of the run. */
     static final long CALM_NANOS = 20 * SECOND;
 
-    /** Time after the last fault within which an agreed leader serves and takes a proposal. */
+    /** How soon after the last fault the nodes must agree on a leader and commit a proposal. */
     static final long AGREED_NANOS = 12 * SECOND;
 
-    /** Entries committed this long before the end are applied everywhere by then; a hand-off may commit later ones. */
+    /**
+     * Entries committed this long before the end of the run must be applied on every node by the end. A leadership
+     * transfer may commit later ones.
+     */
     static final long SETTLING_NANOS = SECOND;
 
     private final ReplicaChecker checker;
@@ -38,7 +44,7 @@ final class SalesNodes extends NodesRun {
     private final List<Long> calmRequests = new ArrayList<>();
     private long settled;
 
-    /** @param removed the rules that the replicas break */
+    /** Creates a run whose replicas have the given safety rules switched off. */
     SalesNodes(Scenario scenario, Set<ReplicaRule> removed) {
         super(scenario, removed);
         this.checker = new ReplicaChecker(() -> hasFixedMembers);
@@ -63,12 +69,12 @@ final class SalesNodes extends NodesRun {
     public void workload(Simulation simulation) {
         world = simulation;
         draw = simulation.choices().stream("workload/clients");
-        simulation.at(0, this::client);
-        simulation.at(scenario.untilNanos() - CALM_NANOS, this::calm);
+        simulation.at(0, this::sendClientRequest);
+        simulation.at(scenario.untilNanos() - CALM_NANOS, this::checkProgress);
         simulation.at(scenario.untilNanos() - SETTLING_NANOS, at -> settled = checker.lastCommitted());
     }
 
-    private void client(Simulation sim) {
+    private void sendClientRequest(Simulation sim) {
         if (sim.now() < scenario.untilNanos() - CALM_NANOS) {
             NodeId node = chooseNode(sim, draw);
             int kind = draw.choose(32);
@@ -82,7 +88,7 @@ final class SalesNodes extends NodesRun {
             } else {
                 propose(sim, node);
             }
-            sim.at(sim.now() + draw.between(1, 100) * MILLI, this::client);
+            sim.at(sim.now() + draw.between(1, 100) * MILLI, this::sendClientRequest);
         }
     }
 
@@ -91,8 +97,11 @@ final class SalesNodes extends NodesRun {
         sim.ask(node, REPLICA, new ReplicaAsk.Propose(requests, Value.of(payload)));
     }
 
-    /** Proposes where an agreed leader serves, in the time without faults, until one proposal is acknowledged. */
-    private void calm(Simulation sim) {
+    /**
+     * Checks progress after the faults have ended: keeps proposing on the agreed leader until one proposal is
+     * acknowledged.
+     */
+    private void checkProgress(Simulation sim) {
         NodeId agreed = ElectionChecks.agreedLeader(sim, operator.voters(sim));
         if (agreed != null && serving(sim).contains(agreed)) {
             propose(sim, agreed);
@@ -109,7 +118,7 @@ final class SalesNodes extends NodesRun {
                     "elections name " + agreed + ", " + serving(sim) + " serve, none of " + calmRequests.size()
                             + " proposals is acknowledged");
         }
-        sim.at(sim.now() + SECOND / 5, this::calm);
+        sim.at(sim.now() + SECOND / 5, this::checkProgress);
     }
 
     private final class AtEnd implements Checker {

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Complete sales nodes with the shop's rules, and {@link ServiceClients}, whose history is the only check.
- * {@link SalesNodes} checks the state of the nodes.
+ * Simulates the sales service as a black box: complete nodes with the real business rules, and {@link ServiceClients}.
+ * Only the clients' history is checked. {@link SalesNodes} checks the nodes' internal state instead.
  */
 class SalesService extends NodesRun {
     private final ServiceClients clients;
@@ -32,7 +32,10 @@ class SalesService extends NodesRun {
         return new SalesBook();
     }
 
-    /** Whether a node answers reads without asking a majority first. True only for wrong services in tests. */
+    /**
+     * Returns whether a node answers reads without asking a majority first. Only deliberately broken services in tests
+     * do.
+     */
     boolean readsLocally(NodeId node) {
         return false;
     }

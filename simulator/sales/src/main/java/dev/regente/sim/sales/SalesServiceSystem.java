@@ -5,7 +5,7 @@ import dev.regente.sim.run.SystemUnderTest;
 import dev.regente.sim.scenario.Scenario;
 import java.util.Set;
 
-/** The sales service as its clients see it, see {@link SalesService}. */
+/** The simulator's system {@code sales-service}, which runs a {@link SalesService} and checks what its clients see. */
 public class SalesServiceSystem implements SystemUnderTest {
     @Override
     public String name() {

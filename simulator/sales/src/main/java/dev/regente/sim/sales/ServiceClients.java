@@ -27,11 +27,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Clients of the simulated service. They record a few shared sales, so that they interfere, void some, and read sales
- * and the total, each with one request at a time. Requests and answers take time, and answers may be lost. A client
- * that does not know the outcome of a request repeats it with the same id at a node that serves. The history has each
- * request and answer with its virtual time. In the time without faults an auditor reads every sale again, and at the
- * end the history is checked.
+ * Simulated clients of the sales service, and the linearizability check of their history. The clients record, void and
+ * read a few shared sales, so that their requests conflict, and read the total. Each has one request in flight.
+ * Messages are delayed, and responses may be lost; a client that does not know an outcome retries with the same id.
+ * After the faults have ended, an auditor client reads every sale again.
  */
 final class ServiceClients implements Checker {
     private static final long MICRO = 1_000;
@@ -57,7 +56,7 @@ final class ServiceClients implements Checker {
     /** A client with one request at a time. */
     private static final class Client {
         final String name;
-        final Deque<Wish> planned = new ArrayDeque<>();
+        final Deque<Operation> planned = new ArrayDeque<>();
 
         Client(String name) {
             this.name = name;
@@ -65,16 +64,16 @@ final class ServiceClients implements Checker {
     }
 
     /** A request that a client wants to make. */
-    private record Wish(Request request, String sale, long cents) {
+    private record Operation(Request request, String sale, long cents) {
         boolean reads() {
             return request == Request.LOOK || request == Request.TOTAL;
         }
     }
 
     /** A request without an answer yet. */
-    private record Attempt(Client client, Wish wish, long asked) {}
+    private record Attempt(Client client, Operation operation, long startNanos) {}
 
-    /** @param readsLocally selects nodes that answer reads from their own state */
+    /** Creates the clients. Nodes that match {@code readsLocally} answer reads from their own state. */
     ServiceClients(long untilNanos, Predicate<NodeId> readsLocally) {
         this.untilNanos = untilNanos;
         this.readsLocally = readsLocally;
@@ -84,7 +83,7 @@ final class ServiceClients implements Checker {
         return history;
     }
 
-    /** The result of the check at the end; null before. */
+    /** Returns the result of the check at the end; null before. */
     SalesHistory.Judgement judgement() {
         return judgement;
     }
@@ -103,10 +102,10 @@ final class ServiceClients implements Checker {
         sim.at(untilNanos - AUDIT_BEFORE_END, s -> audit());
     }
 
-    /** The sale that this request reads; empty for the total. */
+    /** Returns the sale that this request reads; empty for the total. */
     String saleOf(long request) {
         Attempt attempt = waiting.get(request);
-        return attempt == null ? "" : attempt.wish().sale();
+        return attempt == null ? "" : attempt.operation().sale();
     }
 
     // ---- choosing requests
@@ -115,61 +114,61 @@ final class ServiceClients implements Checker {
         if (client.planned.isEmpty() && sim.now() >= untilNanos - SalesNodes.CALM_NANOS) {
             return;
         }
-        attempt(client, client.planned.isEmpty() ? drawWish() : client.planned.poll());
+        attempt(client, client.planned.isEmpty() ? drawOperation() : client.planned.poll());
     }
 
-    private Wish drawWish() {
-        // the clients share a few sales at a time, and other ones later
+    private Operation drawOperation() {
+        // The clients share a few sales at a time, and other ones later.
         String sale = "sale-" + sim.now() / SECOND + "-" + draw.choose(3);
         long cents = 1L + (sale.hashCode() & 0xffff) + (draw.choose(8) == 7 ? 1 : 0);
         return switch (draw.choose(10)) {
-            case 0, 1, 2, 3 -> new Wish(Request.RECORD, sale, cents);
-            case 4 -> new Wish(Request.VOID, sale, 0);
-            case 5, 6, 7 -> new Wish(Request.LOOK, sale, 0);
-            default -> new Wish(Request.TOTAL, "", 0);
+            case 0, 1, 2, 3 -> new Operation(Request.RECORD, sale, cents);
+            case 4 -> new Operation(Request.VOID, sale, 0);
+            case 5, 6, 7 -> new Operation(Request.LOOK, sale, 0);
+            default -> new Operation(Request.TOTAL, "", 0);
         };
     }
 
     private void audit() {
         Client auditor = new Client("auditor");
-        known.forEach(sale -> auditor.planned.add(new Wish(Request.LOOK, sale, 0)));
-        auditor.planned.add(new Wish(Request.TOTAL, "", 0));
+        known.forEach(sale -> auditor.planned.add(new Operation(Request.LOOK, sale, 0)));
+        auditor.planned.add(new Operation(Request.TOTAL, "", 0));
         nextRequest(auditor);
     }
 
     // ---- sending requests
 
-    private void attempt(Client client, Wish wish) {
+    private void attempt(Client client, Operation operation) {
         long request = ++requests;
-        waiting.put(request, new Attempt(client, wish, sim.now()));
-        if (wish.request() == Request.RECORD) {
-            known.add(wish.sale());
+        waiting.put(request, new Attempt(client, operation, sim.now()));
+        if (operation.request() == Request.RECORD) {
+            known.add(operation.sale());
         }
         NodeId node = NodesRun.chooseNode(sim, draw);
-        sim.at(sim.now() + drawLatency(), s -> arrive(request, wish, node));
-        sim.at(sim.now() + TIMEOUT, s -> unknown(request));
+        sim.at(sim.now() + drawLatency(), s -> arrive(request, operation, node));
+        sim.at(sim.now() + TIMEOUT, s -> onUnknownOutcome(request));
     }
 
     private long drawLatency() {
         return draw.between(100, 3_000) * MICRO;
     }
 
-    private void arrive(long request, Wish wish, NodeId node) {
-        boolean taken = (wish.reads() && readsLocally.test(node))
-                ? sim.ask(node, SalesApplication.PART, new SalesApplication.Look(request, wish.sale()))
-                : sim.ask(node, NodesRun.REPLICA, toAsk(request, wish));
+    private void arrive(long request, Operation operation, NodeId node) {
+        boolean taken = (operation.reads() && readsLocally.test(node))
+                ? sim.ask(node, SalesApplication.PART, new SalesApplication.Look(request, operation.sale()))
+                : sim.ask(node, NodesRun.REPLICA, toAsk(request, operation));
         if (!taken) {
-            sim.at(sim.now() + drawLatency(), s -> notDone(request));
+            sim.at(sim.now() + drawLatency(), s -> onNotDone(request));
         }
     }
 
-    private static Ask toAsk(long request, Wish wish) {
-        if (wish.reads()) {
+    private static Ask toAsk(long request, Operation operation) {
+        if (operation.reads()) {
             return new ReplicaAsk.ConfirmRead(request);
         }
-        Command command = wish.request() == Request.RECORD
-                ? SalesBook.record(wish.sale(), wish.cents())
-                : SalesBook.voidSale(wish.sale());
+        Command command = operation.request() == Request.RECORD
+                ? SalesBook.record(operation.sale(), operation.cents())
+                : SalesBook.voidSale(operation.sale());
         return new ReplicaAsk.Propose(request, CommandCodec.encode(command));
     }
 
@@ -179,23 +178,29 @@ final class ServiceClients implements Checker {
     public void after(Occurrence occurrence, World world) {
         for (Notice notice : occurrence.notices()) {
             if (notice instanceof SalesApplication.Decided decided) {
-                deliver(() -> answered(decided.request(), decided.decision()));
+                deliver(() -> onAnswer(decided.request(), decided.decision()));
             } else if (notice instanceof SalesApplication.Shown shown) {
-                deliver(() -> answered(shown.request(), shown.view()));
+                deliver(() -> onAnswer(shown.request(), shown.view()));
             } else if (notice instanceof ReplicaNotice.RequestRefused refused) {
-                deliver(refused.surelyNotDone() ? () -> notDone(refused.request()) : () -> unknown(refused.request()));
+                deliver(
+                        refused.surelyNotDone()
+                                ? () -> onNotDone(refused.request())
+                                : () -> onUnknownOutcome(refused.request()));
             }
         }
     }
 
-    /** Delivers an answer later, or loses it. None is lost in the time without faults, so that the auditor finishes. */
+    /**
+     * Delivers a response later, or loses it. No response is lost after the faults have ended, so that the auditor can
+     * finish.
+     */
     private void deliver(Runnable answer) {
         if (sim.now() >= untilNanos - SalesNodes.CALM_NANOS || draw.choose(16) != 15) {
             sim.at(sim.now() + drawLatency(), s -> answer.run());
         }
     }
 
-    private void answered(long request, Decision decision) {
+    private void onAnswer(long request, Decision decision) {
         Attempt attempt = waiting.remove(request);
         if (attempt == null) {
             return; // too late: the client no longer waits
@@ -213,45 +218,46 @@ final class ServiceClients implements Checker {
                         default -> throw new IllegalStateException(attempt + ": " + declined);
                     });
         }
-        think(attempt.client());
+        scheduleNextRequest(attempt.client());
     }
 
-    private void answered(long request, SalesBook.View view) {
+    private void onAnswer(long request, SalesBook.View view) {
         Attempt attempt = waiting.remove(request);
         if (attempt == null) {
             return;
         }
-        Wish wish = attempt.wish();
+        Operation operation = attempt.operation();
         answers++;
-        if (wish.request() == Request.TOTAL) {
-            history.add(
-                    SaleCall.totalling(attempt.client().name, view.count(), view.cents(), attempt.asked(), sim.now()));
+        if (operation.request() == Request.TOTAL) {
+            history.add(SaleCall.totalling(
+                    attempt.client().name, view.count(), view.cents(), attempt.startNanos(), sim.now()));
         } else {
             Optional<Answer> there = view.sale().map(sale -> sale.voided().isPresent() ? Answer.VOIDED : Answer.STANDS);
-            long cents = view.sale().map(sale -> sale.amount().value()).orElse(SaleCall.NOT_TOLD);
+            long cents = view.sale().map(sale -> sale.amount().value()).orElse(SaleCall.UNKNOWN_AMOUNT);
             history.add(SaleCall.looking(
                     attempt.client().name,
-                    wish.sale(),
+                    operation.sale(),
                     there.orElse(Answer.ABSENT),
                     cents,
-                    attempt.asked(),
+                    attempt.startNanos(),
                     sim.now()));
         }
-        think(attempt.client());
+        scheduleNextRequest(attempt.client());
     }
 
     private void addToHistory(Attempt attempt, Answer answer) {
-        Wish wish = attempt.wish();
+        Operation operation = attempt.operation();
         String client = attempt.client().name;
         answers += answer == Answer.NONE ? 0 : 1;
         history.add(
-                wish.request() == Request.RECORD
-                        ? SaleCall.recording(client, wish.sale(), wish.cents(), answer, attempt.asked(), sim.now())
-                        : SaleCall.voiding(client, wish.sale(), answer, attempt.asked(), sim.now()));
+                operation.request() == Request.RECORD
+                        ? SaleCall.recording(
+                                client, operation.sale(), operation.cents(), answer, attempt.startNanos(), sim.now())
+                        : SaleCall.voiding(client, operation.sale(), answer, attempt.startNanos(), sim.now()));
     }
 
     /** Repeats a request that certainly had no effect; the history does not contain the failed attempt. */
-    private void notDone(long request) {
+    private void onNotDone(long request) {
         Attempt attempt = waiting.remove(request);
         if (attempt != null) {
             retry(attempt);
@@ -259,26 +265,26 @@ final class ServiceClients implements Checker {
     }
 
     /** Handles an unknown outcome: most clients repeat the request with the same id, some give up. */
-    private void unknown(long request) {
+    private void onUnknownOutcome(long request) {
         Attempt attempt = waiting.remove(request);
         if (attempt == null) {
             return;
         }
-        if (!attempt.wish().reads()) {
+        if (!attempt.operation().reads()) {
             addToHistory(attempt, Answer.NONE);
         }
         if (draw.choose(8) == 7 && attempt.client().planned.isEmpty()) {
-            think(attempt.client());
+            scheduleNextRequest(attempt.client());
         } else {
             retry(attempt);
         }
     }
 
     private void retry(Attempt attempt) {
-        sim.at(sim.now() + draw.between(5, 50) * MILLI, s -> attempt(attempt.client(), attempt.wish()));
+        sim.at(sim.now() + draw.between(5, 50) * MILLI, s -> attempt(attempt.client(), attempt.operation()));
     }
 
-    private void think(Client client) {
+    private void scheduleNextRequest(Client client) {
         if (client.name.equals("auditor") && client.planned.isEmpty()) {
             audited = true;
         } else {

@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The requests and faults of a run with an abstract election.
+ * A workload for {@link AbstractElection}: a weighted random mix of requests and faults.
  *
- * @param weights the relative frequency of each act; missing ones never happen
- * @param gapMicros the longest time between two acts
+ * @param weights the relative frequency of each action; actions without a weight never happen
+ * @param gapMicros the longest time between two actions
  * @param lastingMicros the longest duration of a fault
- * @param steps the number of acts
- * @param batch the most entries per message
+ * @param steps the number of actions
+ * @param batch the maximum number of entries per message
  */
 record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int steps, int batch, Network network) {
 
@@ -29,7 +29,7 @@ record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int 
         PROPOSE,
         /** A client reads. */
         READ,
-        /** A serving node is asked to hand off to some node. */
+        /** A serving node is asked to transfer leadership to some node. */
         HAND_OFF,
         /** A process crashes, and restarts later. */
         CRASH,
@@ -43,11 +43,11 @@ record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int 
         FAIL_DISK,
         /** One process is paused for a while. */
         PAUSE,
-        /** The disk of one node, always the same in a run, returns from an older copy. */
+        /** The disk of one node, always the same in a run, is restored from an older copy. */
         RETURN_DISK
     }
 
-    /** A mixture of all acts. */
+    /** A mix of all actions except restored disks. */
     static final Storm MIXED = new Storm(
                     new EnumMap<>(Act.class), 20_000, 300_000, 250, 2, network(10_000, 10_000, 1_000_000))
             .with(Act.NEW_TOKEN, 8)
@@ -72,7 +72,10 @@ record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int 
             .with(Act.ISOLATE, 10)
             .steps(300);
 
-    /** Coordinators copy old entries one by one, and fail before they write entries of their own term: finds errors in counting copies of old entries. */
+    /**
+     * Coordinators copy old entries one by one, and fail before they write an entry of their own term. This finds bugs
+     * in committing entries of older terms.
+     */
     static final Storm SHORT_MESSAGES = DUELS.batch(1)
             .with(Act.CRASH, 5)
             .with(Act.PROPOSE, 10)
@@ -112,7 +115,7 @@ record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int 
             .timed(4_000, 40_000)
             .with(network(10_000, 150_000, 60_000));
 
-    /** The disk of one node returns from older copies, while other nodes miss entries. */
+    /** The disk of one node is repeatedly restored from older copies, while other nodes miss entries. */
     static final Storm RETURNS = MIXED.with(Act.RETURN_DISK, 10)
             .with(Act.ISOLATE, 15)
             .with(Act.FAIL_DISK, 0)
@@ -128,7 +131,7 @@ record Storm(Map<Act, Integer> weights, long gapMicros, long lastingMicros, int 
             "late-fetches", LATE_FETCHES,
             "returns", RETURNS));
 
-    /** A network with up to five milliseconds of latency, which loses, duplicates and delays messages. */
+    /** Returns a network with up to five milliseconds of latency, which loses, duplicates and delays messages. */
     static Network network(int doublePpm, int stragglePpm, long stragglerMicros) {
         return new Network(
                 new Latency.Uniform(200_000, 5_000_000), 10_000, doublePpm, stragglePpm, stragglerMicros * 1_000, true);

@@ -1,0 +1,40 @@
+package dev.regente.bench.sales;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/**
+ * Measures the best write rate that the disk allows, as a baseline. Each step writes one record per client with a
+ * single fsync.
+ */
+final class FsyncBaseline {
+    private static final int RECORD_BYTES = 256;
+    private static final int BATCHES = 4096;
+
+    private FsyncBaseline() {}
+
+    /** Returns the number of records per second. */
+    static double perSecond(Path directory, int clients, double seconds) throws IOException {
+        Path file = directory.resolve("floor");
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+            ByteBuffer batch = ByteBuffer.allocate(clients * RECORD_BYTES);
+            // Preallocate the file, as journals do, so that an fsync does not have to update its size.
+            channel.write(ByteBuffer.allocate(BATCHES * batch.capacity()), 0);
+            channel.force(true);
+            long begin = System.nanoTime();
+            long syncs = 0;
+            while (System.nanoTime() - begin < seconds * 1e9) {
+                channel.write(batch.clear(), syncs % BATCHES * batch.capacity());
+                channel.force(false);
+                syncs++;
+            }
+            return syncs * clients / ((System.nanoTime() - begin) / 1e9);
+        } finally {
+            Files.deleteIfExists(file);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.regente.bench.sales;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import dev.regente.bench.tool.ProcessCost;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * The main class of the processes that {@link ImportBench} measures. It runs another main class, and writes the CPU
+ * time and peak memory to a file on exit.
+ */
+public final class MeasuredProcess {
+    private MeasuredProcess() {}
+
+    /** Runs the program. The arguments are the output file, the main class, and the arguments for that class. */
+    public static void main(String[] arguments) throws ReflectiveOperationException {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> writeCost(Path.of(arguments[0]))));
+        Object rest = Arrays.copyOfRange(arguments, 2, arguments.length);
+        Class.forName(arguments[1]).getMethod("main", String[].class).invoke(null, rest);
+    }
+
+    private static void writeCost(Path file) {
+        Duration cpu = ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO);
+        long peak = ProcessCost.field(Path.of("/proc/self/status"), "VmHWM:");
+        try {
+            Files.writeString(file, cpu.toMillis() + " " + peak);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Splits a file into fields with FastCSV, and does nothing else. */
+    public static final class Fields {
+        private Fields() {}
+
+        public static void main(String[] arguments) throws IOException {
+            try (CsvReader<CsvRecord> csv =
+                    CsvReader.builder().fieldSeparator(';').ofCsvRecord(Path.of(arguments[0]))) {
+                System.out.println(csv.stream().count() - 1 + " lines");
+            }
+        }
+    }
+}

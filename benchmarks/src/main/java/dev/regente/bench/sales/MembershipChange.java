@@ -1,0 +1,69 @@
+package dev.regente.bench.sales;
+
+import dev.regente.election.Election;
+import dev.regente.election.Members;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * One membership change in a running cluster: a new node joins, or a node leaves permanently.
+ *
+ * @param node the id of that node
+ */
+record MembershipChange(boolean joins, int node) {
+    /** Three nodes grow to five, and shrink to three, of which none was there at the start. */
+    static final List<MembershipChange> ALL = List.of(
+            new MembershipChange(true, 4),
+            new MembershipChange(true, 5),
+            new MembershipChange(false, 1),
+            new MembershipChange(false, 2),
+            new MembershipChange(true, 6),
+            new MembershipChange(false, 3));
+
+    private static final int TIMEOUT_MINUTES = 3;
+
+    /** Starts the change in the background. It continues while faults are injected. */
+    CompletableFuture<Void> begin(ChaosCluster cluster) throws IOException {
+        if (joins) {
+            cluster.servers().processes().start(node);
+        }
+        String peers = cluster.servers().addresses(cluster.ids());
+        Members members = Election.builder("sales")
+                .node(cluster.ids().get(0))
+                .peers(peers)
+                .volatileData()
+                .build()
+                .members();
+        return CompletableFuture.runAsync(() -> {
+            try {
+                if (joins) {
+                    members.add(node, cluster.servers().addresses(List.of(node)).substring(2), step -> {});
+                } else {
+                    members.remove(node, step -> {});
+                }
+            } catch (Members.RefusedException | InterruptedException e) {
+                throw new CompletionException(e);
+            }
+        });
+    }
+
+    /** Waits until the change is done, and ends the process of a node that has left. */
+    void end(ChaosCluster cluster, CompletableFuture<Void> change) throws IOException, InterruptedException {
+        try {
+            change.get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
+        } catch (ExecutionException | TimeoutException e) {
+            throw new IOException(this + " is not done: " + e, e);
+        }
+        cluster.completeChange(this);
+    }
+
+    @Override
+    public String toString() {
+        return "node " + node + (joins ? " joins" : " leaves");
+    }
+}

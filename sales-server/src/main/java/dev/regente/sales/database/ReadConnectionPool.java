@@ -1,0 +1,68 @@
+package dev.regente.sales.database;
+
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** A pool of read-only connections to a node's SQLite file. A thread waits at most ten seconds for an idle one. */
+final class ReadConnectionPool {
+    private static final int COUNT = 4;
+    private static final int WAIT_SECONDS = 10;
+
+    private final BlockingQueue<Statements> idle = new ArrayBlockingQueue<>(COUNT);
+
+    /** Opens the connections. Call it only when none is open. */
+    void open(Path file) throws SQLException {
+        for (int i = 0; i < COUNT; i++) {
+            idle.add(new Statements(StateFile.connect(file, true)));
+        }
+    }
+
+    <T> T read(Function<Statements, T> work) {
+        Statements reader = null;
+        try {
+            reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        if (reader == null) {
+            throw new DatabaseException("the database is busy");
+        }
+        try {
+            return work.apply(reader);
+        } finally {
+            idle.add(reader);
+        }
+    }
+
+    /**
+     * Waits until all connections are idle, and closes them.
+     *
+     * @return false, with all still open, if a reader takes too long
+     */
+    boolean closeWhenIdle() throws InterruptedException {
+        List<Statements> acquired = new ArrayList<>();
+        for (int i = 0; i < COUNT; i++) {
+            Statements reader = idle.poll(WAIT_SECONDS, TimeUnit.SECONDS);
+            if (reader == null) {
+                idle.addAll(acquired);
+                return false;
+            }
+            acquired.add(reader);
+        }
+        acquired.forEach(Statements::close);
+        return true;
+    }
+
+    /** Closes the idle connections. */
+    void close() {
+        for (Statements reader = idle.poll(); reader != null; reader = idle.poll()) {
+            reader.close();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package dev.regente.sales.domain;
+
+import java.time.DateTimeException;
+import java.time.LocalDate;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Validates and normalizes the texts in commands. */
+public final class InputValidation {
+    /** The maximum length of the name of a person, chain or store, in characters. */
+    public static final int MAX_NAME = 100;
+
+    /** The maximum length of the reason of a void, in characters. */
+    public static final int MAX_REASON = 200;
+
+    /** The maximum length of the product of a sale, in characters. */
+    public static final int MAX_PRODUCT = 100;
+
+    /** The maximum length of the note of a sale, in characters. */
+    public static final int MAX_NOTE = 200;
+
+    /** The maximum length of an id. */
+    public static final int MAX_ID = 64;
+
+    /** The first valid date. */
+    public static final LocalDate FIRST_DATE = LocalDate.of(1900, 1, 1);
+
+    /** The last valid date. Years have four digits, because the database compares dates as text. */
+    public static final LocalDate LAST_DATE = LocalDate.of(9999, 12, 31);
+
+    private static final Pattern ID = Pattern.compile("[A-Za-z0-9._-]{1," + MAX_ID + "}");
+
+    private InputValidation() {}
+
+    /** Checks a name: 1 to {@link #MAX_NAME} characters after stripping, no control characters. */
+    public static String name(String field, String text) {
+        return checkText(field, text, MAX_NAME);
+    }
+
+    /** Checks a reason: 1 to {@link #MAX_REASON} characters after stripping, no control characters. */
+    public static String reason(String text) {
+        return checkText("reason", text, MAX_REASON);
+    }
+
+    /** Checks an optional text: up to {@code max} characters after stripping, no control characters. */
+    public static String optional(String field, String text, int max) {
+        return text.isBlank() ? "" : checkText(field, text, max);
+    }
+
+    /** Checks an id: 1 to {@link #MAX_ID} ASCII letters, digits, dots, hyphens and underscores. */
+    public static String id(String field, String text) {
+        if (!ID.matcher(text).matches()) {
+            throw new InvalidInput(
+                    field,
+                    "an id is 1 to " + MAX_ID + " letters, digits, dots, hyphens or underscores, such as a UUID");
+        }
+        return text;
+    }
+
+    /** Parses a company number: twelve letters or digits and two digits, with or without the usual punctuation. */
+    public static String cnpj(String text) {
+        String plain = text.replaceAll("[\\s./-]", "").toUpperCase(Locale.ROOT);
+        if (!plain.matches("[0-9A-Z]{12}[0-9]{2}")) {
+            throw new InvalidInput("cnpj", "a CNPJ is 14 letters or digits, of which the last two are digits");
+        }
+        return plain;
+    }
+
+    /** Parses an existing ISO date from {@link #FIRST_DATE} to {@link #LAST_DATE}. */
+    public static LocalDate date(String field, String text) {
+        LocalDate date;
+        try {
+            date = LocalDate.parse(text);
+        } catch (DateTimeException e) {
+            throw new InvalidInput(field, "give an existing date as YYYY-MM-DD, such as 2023-05-15");
+        }
+        if (date.isBefore(FIRST_DATE) || date.isAfter(LAST_DATE)) {
+            throw new InvalidInput(field, "the date must be between " + FIRST_DATE + " and " + LAST_DATE);
+        }
+        return date;
+    }
+
+    /** Checks a year of birth: 1900 to the year of {@code today}. */
+    public static int birthYear(long year, LocalDate today) {
+        if (year < FIRST_DATE.getYear() || year > today.getYear()) {
+            throw new InvalidInput(
+                    "birthYear", "the year of birth is between " + FIRST_DATE.getYear() + " and " + today.getYear());
+        }
+        return (int) year;
+    }
+
+    private static String checkText(String field, String text, int max) {
+        String stripped = text.strip();
+        if (stripped.isEmpty()) {
+            throw new InvalidInput(field, field + " must not be empty");
+        }
+        if (stripped.length() > max) {
+            throw new InvalidInput(field, field + " must be at most " + max + " characters");
+        }
+        if (stripped.chars().anyMatch(c -> Character.isISOControl(c) || isLineSeparator(c) || isDirectionControl(c))) {
+            throw new InvalidInput(field, field + " must not contain control characters");
+        }
+        return stripped;
+    }
+
+    /** Returns the line and paragraph separators, which many programs treat as line breaks. */
+    private static boolean isLineSeparator(int c) {
+        return c == 0x2028 || c == 0x2029;
+    }
+
+    /** Characters that change the text direction of everything after them, in any list. */
+    private static boolean isDirectionControl(int c) {
+        return (c >= 0x202A && c <= 0x202E) || (c >= 0x2066 && c <= 0x2069);
+    }
+}

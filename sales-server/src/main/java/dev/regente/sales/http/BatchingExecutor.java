@@ -1,0 +1,53 @@
+package dev.regente.sales.http;
+
+import dev.regente.election.observe.QueuedLog;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Runs non-blocking tasks on a thread pool, and wakes one thread forevery eight tasks. Sales are acknowledged in
+ * groups, and waking a thread for each response would cost as much as the response. Thread-safe.
+ */
+final class BatchingExecutor implements Executor {
+    private static final QueuedLog LOG = QueuedLog.of(BatchingExecutor.class);
+    private static final int TASKS_PER_THREAD = 8;
+
+    private final Executor pool;
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+    /** Tasks that are waiting or running. */
+    private final AtomicInteger unfinished = new AtomicInteger();
+
+    BatchingExecutor(Executor pool) {
+        this.pool = pool;
+    }
+
+    /** Runs a task soon; on the calling thread if the pool rejects it. */
+    @Override
+    public void execute(Runnable task) {
+        // Add the task before counting it. A running thread polls again after each task, and so finds this one.
+        waiting.add(task);
+        if (unfinished.getAndIncrement() % TASKS_PER_THREAD == 0) {
+            try {
+                pool.execute(this::runWaiting);
+            } catch (RejectedExecutionException e) {
+                runWaiting();
+            }
+        }
+    }
+
+    private void runWaiting() {
+        for (Runnable task = waiting.poll(); task != null; task = waiting.poll()) {
+            try {
+                task.run();
+            } catch (RuntimeException | Error e) {
+                // Otherwise later tasks would wait for a thread that has ended.
+                LOG.error("a defect in answering", e);
+            } finally {
+                unfinished.decrementAndGet();
+            }
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.regente.sales.http;
+
+import java.nio.ByteBuffer;
+import org.eclipse.jetty.http.HttpHeader;
+import org.eclipse.jetty.server.Request;
+import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.server.handler.ErrorHandler;
+import org.eclipse.jetty.util.Callback;
+
+/** Answers with problem details if Jetty cannot parse a request: a malformed request line, too long headers. */
+final class MalformedRequestHandler extends ErrorHandler {
+    @Override
+    public boolean handle(Request request, Response response, Callback callback) {
+        int status = response.getStatus() >= 400 ? response.getStatus() : 500;
+        Problem problem = status < 500
+                ? Problem.of(status, "bad-http", "the request is no HTTP that this server takes")
+                : Problem.unknownOutcome(status, "internal", "internal server error");
+        response.setStatus(status);
+        response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.TYPE);
+        response.write(true, ByteBuffer.wrap(Json.bytes(problem.json())), callback);
+        return true;
+    }
+}
