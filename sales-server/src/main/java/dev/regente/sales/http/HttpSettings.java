@@ -1,6 +1,8 @@
 package dev.regente.sales.http;
 
 import dev.regente.election.tls.ServerTls;
+import dev.regente.sales.http.access.AddressRange;
+import dev.regente.sales.http.access.RequestLimits;
 import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLContext;

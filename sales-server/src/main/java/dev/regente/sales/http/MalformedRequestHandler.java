@@ -1,5 +1,7 @@
 package dev.regente.sales.http;
 
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.Problem;
 import java.nio.ByteBuffer;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.server.Request;

@@ -3,6 +3,12 @@ package dev.regente.sales.http;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.database.DatabaseException;
 import dev.regente.sales.domain.InvalidInput;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.RouteTable;
+import dev.regente.sales.http.exchange.SlowClientGuard;
+import dev.regente.sales.http.node.Metrics;
 import dev.regente.sales.log.LogException;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
@@ -91,7 +97,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         });
         try {
             if (filter.test(exchange)) {
-                if (endpoint.maxBytes() > SalesHttp.MAX_BODY_BYTES) {
+                if (endpoint.maxBytes() > Exchange.MAX_BODY_BYTES) {
                     exchange.session();
                 }
                 if (request.getLength() > endpoint.maxBytes()) {

@@ -1,8 +1,36 @@
 package dev.regente.sales.http;
 
+import dev.regente.sales.http.access.AccountLimits;
+import dev.regente.sales.http.access.ClientIdentifier;
+import dev.regente.sales.http.access.OriginPolicy;
+import dev.regente.sales.http.access.PasswordHasher;
+import dev.regente.sales.http.access.RateLimiter;
+import dev.regente.sales.http.api.AccountRoutes;
+import dev.regente.sales.http.api.BatchRoutes;
+import dev.regente.sales.http.api.CatalogRoutes;
+import dev.regente.sales.http.api.ImportRoutes;
+import dev.regente.sales.http.api.ListRoutes;
+import dev.regente.sales.http.api.ReportRoutes;
+import dev.regente.sales.http.api.SaleRoutes;
+import dev.regente.sales.http.api.SalesGateway;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.RouteTable;
+import dev.regente.sales.http.exchange.SlowClientGuard;
+import dev.regente.sales.http.monitoring.EventRoutes;
+import dev.regente.sales.http.monitoring.NodeRoutes;
+import dev.regente.sales.http.node.DemoControls;
+import dev.regente.sales.http.node.HttpsCertificate;
+import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.NodeHealth;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.pages.DemoRoutes;
+import dev.regente.sales.http.pages.PageRoutes;
+import dev.regente.sales.http.routing.CoordinatorRouter;
+import dev.regente.sales.http.routing.RequestForwarder;
 import dev.regente.sales.log.Threads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,9 +56,6 @@ import org.eclipse.jetty.util.thread.Scheduler;
  * client. No thread waits for a client or for the log, so a few threads serve many clients.
  */
 public final class SalesHttp implements AutoCloseable {
-    /** The maximum size of a request body. */
-    static final long MAX_BODY_BYTES = 256 * 1024;
-
     private static final int MAX_THREADS = 12;
     private static final int MIN_THREADS = 4;
     private static final int MAX_WORKERS = 12;
@@ -105,7 +130,12 @@ public final class SalesHttp implements AutoCloseable {
         AccountLimits limits =
                 new AccountLimits(services, clients, settings.limits().newAccount());
         RequestForwarder forwarding = new RequestForwarder(
-                workers, certificate, settings, services.log().secret());
+                workers,
+                certificate,
+                settings.proxyTrust(),
+                settings.plainAllowed(),
+                services.log().secret(),
+                Map.of(ImportRoutes.PATH, ImportRoutes.DEADLINE));
         SalesGateway api = new SalesGateway(services, limiter, workers, shortTasks);
         OriginPolicy origins = new OriginPolicy(services);
         PageRoutes pages = new PageRoutes(services, origins);

@@ -10,7 +10,7 @@ import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.PasswordHasher;
+import dev.regente.sales.http.access.PasswordHasher;
 import dev.regente.sales.log.ClusterStatus;
 import dev.regente.sales.log.NodeLog;
 import dev.regente.sales.log.Threads;

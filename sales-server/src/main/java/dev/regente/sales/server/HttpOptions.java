@@ -1,10 +1,10 @@
 package dev.regente.sales.server;
 
 import dev.regente.election.tls.ServerTls;
-import dev.regente.sales.http.AddressRange;
 import dev.regente.sales.http.HttpSettings;
-import dev.regente.sales.http.Rate;
-import dev.regente.sales.http.RequestLimits;
+import dev.regente.sales.http.access.AddressRange;
+import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RequestLimits;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

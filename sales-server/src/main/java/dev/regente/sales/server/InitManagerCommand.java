@@ -7,7 +7,7 @@ import dev.regente.sales.domain.InputValidation;
 import dev.regente.sales.domain.InvalidInput;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.PasswordHasher;
+import dev.regente.sales.http.access.PasswordHasher;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -7,7 +7,7 @@ import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.Decision;
 import dev.regente.sales.domain.DemoData;
-import dev.regente.sales.http.PasswordHasher;
+import dev.regente.sales.http.access.PasswordHasher;
 import dev.regente.sales.log.Threads;
 import java.io.IOException;
 import java.net.URI;

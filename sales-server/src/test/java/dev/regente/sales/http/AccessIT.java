@@ -2,6 +2,7 @@ package dev.regente.sales.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.sales.http.node.DemoControls;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -7,6 +7,12 @@ import static dev.regente.sales.http.HttpFixture.login;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.http.HttpFixture.Answer;
+import dev.regente.sales.http.access.AccountLimits;
+import dev.regente.sales.http.access.AddressRange;
+import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.RequestLimits;
+import dev.regente.sales.http.node.AccountRules;
+import dev.regente.sales.http.routing.RequestForwarder;
 import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package dev.regente.sales.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.sales.http.exchange.JsonBody;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.http.exchange.JsonBody;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;

@@ -6,6 +6,13 @@ import dev.regente.sales.database.SalesData;
 import dev.regente.sales.database.SalesDatabase;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.DemoData;
+import dev.regente.sales.http.access.PasswordHasher;
+import dev.regente.sales.http.access.RequestLimits;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.node.AccountRules;
+import dev.regente.sales.http.node.DemoControls;
+import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RouteContext;
 import dev.regente.sales.log.LocalLog;
 import java.io.IOException;
 import java.net.URI;
@@ -22,26 +29,26 @@ import java.util.List;
 import java.util.Optional;
 
 /** An HTTP server with a log of one node, the sample data, and a clock that tests set. */
-final class HttpFixture implements AutoCloseable {
-    static final int BCRYPT_COST = 4;
+public final class HttpFixture implements AutoCloseable {
+    public static final int BCRYPT_COST = 4;
     static final RequestLimits UNLIMITED =
             new RequestLimits(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
-    static final AccountRules OPEN = new AccountRules(false, true, true);
+    public static final AccountRules OPEN = new AccountRules(false, true, true);
     static final String JOAO = "12345678901";
     static final String ANA = "45678901234";
     static final String LUCAS = "56789012345";
 
-    final SalesData store;
-    final LocalLog log;
-    final ManualClock clock = new ManualClock();
+    public final SalesData store;
+    public final LocalLog log;
+    public final ManualClock clock = new ManualClock();
     final SalesHttp http;
     final HttpClient client;
     private final String scheme;
-    final RecentEvents recentEvents = new RecentEvents();
+    public final RecentEvents recentEvents = new RecentEvents();
     volatile Optional<String> unhealthy = Optional.empty();
 
     /** A wall clock that stands still until a test sets it. */
-    static final class ManualClock extends Clock {
+    public static final class ManualClock extends Clock {
         volatile Instant now = Instant.parse("2026-03-01T12:00:00Z");
 
         @Override
@@ -60,7 +67,7 @@ final class HttpFixture implements AutoCloseable {
         }
     }
 
-    HttpFixture(Path dir) {
+    public HttpFixture(Path dir) {
         this(dir, false);
     }
 

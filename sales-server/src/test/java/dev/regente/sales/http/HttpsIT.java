@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.tls.ServerTls;
 import dev.regente.sales.http.HttpFixture.Answer;
+import dev.regente.sales.http.routing.RequestForwarder;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

@@ -7,6 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.sales.http.api.ImportRoutes;
+import dev.regente.sales.http.api.ReportRoutes;
+import dev.regente.sales.http.exchange.Exchange;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -84,8 +87,8 @@ class OpenApiIT {
                 Pattern.compile("\\.(get|post|delete)(?:Quick|File)?\\(\\s*\"((?:/api|/health|/metrics)[^\"]*)\"");
         Set<String> registered = new TreeSet<>();
         Path sources = Path.of("src/main/java/dev/regente/sales/http");
-        try (Stream<Path> files = Files.list(sources)) {
-            for (Path file : files.toList()) {
+        try (Stream<Path> files = Files.walk(sources)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
                 registration
                         .matcher(Files.readString(file))
                         .results()
@@ -278,7 +281,7 @@ class OpenApiIT {
 
     @Test
     void tooLargeRequestIsRejectedAsDescribedOnEveryRoute() {
-        String large = " ".repeat((int) SalesHttp.MAX_BODY_BYTES + 1);
+        String large = " ".repeat((int) Exchange.MAX_BODY_BYTES + 1);
         for (String route : describedRoutes()) {
             if (route.startsWith("POST") && !route.contains(DEMO)) {
                 String path = route.substring("POST ".length());

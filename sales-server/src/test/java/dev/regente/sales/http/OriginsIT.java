@@ -3,6 +3,7 @@ package dev.regente.sales.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.sales.http.HttpFixture.Answer;
+import dev.regente.sales.http.node.DemoControls;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;

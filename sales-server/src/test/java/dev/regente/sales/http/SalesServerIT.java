@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.regente.sales.domain.CommandCodec;
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.http.HttpFixture.Answer;
+import dev.regente.sales.http.access.PasswordHasher;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.sales.domain.DemoData;
 import dev.regente.sales.domain.Role;
-import dev.regente.sales.http.RequestLimits;
+import dev.regente.sales.http.access.RequestLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -10,7 +10,7 @@ import dev.regente.sales.domain.Command;
 import dev.regente.sales.domain.Cpf;
 import dev.regente.sales.domain.Role;
 import dev.regente.sales.domain.User;
-import dev.regente.sales.http.PasswordHasher;
+import dev.regente.sales.http.access.PasswordHasher;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,0 +1,104 @@
+package dev.regente.sales.http.access;
+
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.RouteContext;
+import java.net.URI;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Protects against cross-site requests by checking the {@code Origin} header. Any web page can make a visitor's browser
+ * send requests from inside the visitor's network, so only the cluster's own pages may send requests that change
+ * something.
+ */
+public record OriginPolicy(RouteContext services) {
+    private static final List<String> READ_METHODS = List.of("GET", "HEAD", "OPTIONS");
+
+    /** Returns the origins of the nodes of this cluster, as far as they are known. */
+    public List<String> known() {
+        Stream<URI> reported = services.log().status().nodes().stream().flatMap(node -> node.http().stream());
+        Stream<URI> configured = services.demo().stream().flatMap(demo -> demo.pages().stream());
+        return Stream.concat(reported, configured)
+                .flatMap(address -> of(address).stream())
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the origin of an address as browsers write it; empty if it has characters that are unsafe in a header.
+     */
+    public static Optional<String> of(URI uri) {
+        String text = (uri.getScheme() + "://" + uri.getRawAuthority()).toLowerCase(Locale.ROOT);
+        return text.matches("https?://[a-z0-9.:\\[\\]-]+")
+                ? Optional.of(text.replaceFirst("^(http://.*):80$|^(https://.*):443$", "$1$2"))
+                : Optional.empty();
+    }
+
+    /** Returns whether the origin is that of a node; {@code localhost} equals {@code 127.0.0.1}. */
+    public boolean isKnown(String origin) {
+        return known().stream()
+                .anyMatch(own -> own.equals(origin) || own.equals(origin.replace("//localhost:", "//127.0.0.1:")));
+    }
+
+    /**
+     * Refuses a write request from a page of another site. Requests without {@code Origin} come from programs and are
+     * allowed.
+     *
+     * @throws Problem 403
+     */
+    public void check(Exchange exchange) {
+        if (services.demo().isPresent()) {
+            checkIsLocal(hostName(exchange.header("Host")));
+        }
+        String origin = exchange.header("Origin");
+        if (origin == null
+                || READ_METHODS.contains(exchange.method())
+                || isKnown(origin)
+                || isSameOrigin(origin, exchange)) {
+            return;
+        }
+        throw Problem.of(
+                403,
+                "foreign-origin",
+                "a page of " + origin + " may change nothing here; if it is this server's own, start the nodes with"
+                        + " --advertise and that address");
+    }
+
+    /** Refuses other host names, which protects the demo controls against DNS rebinding. */
+    private static void checkIsLocal(String host) {
+        if (!isLocal(host)) {
+            throw Problem.of(
+                    403,
+                    "foreign-host",
+                    "a demonstration answers on this machine only: use http://127.0.0.1, not " + host);
+        }
+    }
+
+    /**
+     * Returns whether the page was served from the address that it sends the request to. Over plain HTTP a public
+     * domain name proves nothing, because its owner can point it at this machine (DNS rebinding). So the host must be a
+     * literal IP address, or a local name without a dot.
+     */
+    private static boolean isSameOrigin(String origin, Exchange exchange) {
+        String authority = origin.replaceFirst("^https?://", "");
+        boolean reliable =
+                origin.startsWith("https://") || isLiteral(hostName(authority)) || authority.indexOf('.') < 0;
+        return reliable && !authority.equals(origin) && authority.equalsIgnoreCase(exchange.header("Host"));
+    }
+
+    private static boolean isLocal(String host) {
+        return host.equals("localhost") || (host.startsWith("127.") && isLiteral(host)) || host.equals("[::1]");
+    }
+
+    private static boolean isLiteral(String host) {
+        return host.startsWith("[") || host.matches("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
+    }
+
+    /** Returns the host in {@code host:port}; empty for null. */
+    private static String hostName(String authority) {
+        return authority == null ? "" : authority.toLowerCase(Locale.ROOT).replaceFirst(":[0-9]*$", "");
+    }
+}

@@ -1,0 +1,82 @@
+package dev.regente.sales.http.access;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.Metrics;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Rejects clients that exceed their request rate with 429 and {@code Retry-After}, before any other work is done. A
+ * request counts against its session if this node has seen that the session is valid. Invalid sessions count against
+ * the address, like requests without a session, so inventing sessions gains nothing. Health checks are never rejected.
+ * Thread-safe.
+ */
+public final class RateLimiter {
+    private final Metrics metrics;
+    private final ClientIdentifier clients;
+    private final Optional<TokenBuckets<Value.Bytes>> sessions;
+    private final Optional<TokenBuckets<String>> addresses;
+    private final Optional<TokenBuckets<String>> logins;
+
+    public RateLimiter(RequestLimits limits, ClientIdentifier clients, Metrics metrics) {
+        this.metrics = metrics;
+        this.clients = clients;
+        this.sessions = limits.session().map(TokenBuckets::new);
+        this.addresses = limits.address().map(TokenBuckets::new);
+        this.logins = limits.login().map(TokenBuckets::new);
+    }
+
+    /**
+     * Counts a request.
+     *
+     * @throws Problem 429 if there were too many
+     */
+    public void count(Exchange exchange) {
+        String path = exchange.path();
+        if (path.startsWith("/health/")) {
+            return;
+        }
+        boolean forwarded = clients.isForwardedByNode(exchange);
+        if (!forwarded && hashesPassword(exchange.method(), path)) {
+            // These count against the address even with a session, because anybody can get a session and the work is
+            // the same.
+            enforce(logins, clients.of(exchange), "login", "to log in from this address");
+        }
+        Optional<Value.Bytes> session = exchange.optionalSession();
+        if (session.isPresent() && sessions.isPresent() && sessions.get().contains(session.get())) {
+            enforce(sessions, session.get(), "session", "with this session");
+        } else if (!forwarded && addresses.isPresent()) {
+            enforce(addresses, clients.of(exchange), "address", "from this address");
+        }
+    }
+
+    /**
+     * Returns whether a request hashes a password: a login, new account or new password. Prefixes match trailing
+     * slashes.
+     */
+    private static boolean hashesPassword(String method, String path) {
+        return method.equals("POST") && (path.startsWith("/api/session") || path.startsWith("/api/users"));
+    }
+
+    private <K> void enforce(Optional<TokenBuckets<K>> limit, K caller, String name, String scope) {
+        long waitNanos =
+                limit.map(it -> it.tryAcquire(caller, System.nanoTime())).orElse(0L);
+        if (waitNanos > 0) {
+            metrics.countRateLimited(name);
+            throw Problem.rateLimited(
+                    "too-many-requests", TimeUnit.NANOSECONDS.toMillis(waitNanos), "too many requests " + scope);
+        }
+    }
+
+    /** Marks a session as valid, so that its requests count against its own limit from now on. */
+    public void addSession(Value.Bytes session) {
+        sessions.ifPresent(limit -> limit.add(session, System.nanoTime()));
+    }
+
+    /** Forgets an ended session, so that its requests count against the client's address from now on. */
+    public void removeSession(Value.Bytes session) {
+        sessions.ifPresent(limit -> limit.remove(session));
+    }
+}

@@ -1,0 +1,280 @@
+package dev.regente.sales.http.api;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.domain.Command;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.Decision;
+import dev.regente.sales.domain.DemoData;
+import dev.regente.sales.domain.InputValidation;
+import dev.regente.sales.domain.Role;
+import dev.regente.sales.domain.SalesState;
+import dev.regente.sales.domain.Session;
+import dev.regente.sales.domain.User;
+import dev.regente.sales.http.access.PasswordHasher;
+import dev.regente.sales.http.access.Rate;
+import dev.regente.sales.http.access.TokenBuckets;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.QueryParameters;
+import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.exchange.RouteTable;
+import dev.regente.sales.http.node.RouteContext;
+import java.security.SecureRandom;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Routes for accounts, passwords and sessions. */
+public final class AccountRoutes {
+    private static final int TOKEN_BYTES = 32;
+    /** The number of failed logins allowed at once for one CPF. After that, one more is allowed every 30 seconds. */
+    public static final int MAX_FAILURES = 10;
+
+    private final RouteContext services;
+    private final SalesGateway api;
+    private final PasswordHasher passwords;
+    /** Failed logins for each CPF, from all clients together. An attempt counts as failed until it succeeds. */
+    private final TokenBuckets<Cpf> failedLogins = new TokenBuckets<>(new Rate(MAX_FAILURES / 300.0, MAX_FAILURES));
+
+    private final SecureRandom random = new SecureRandom();
+
+    public AccountRoutes(RouteContext services, SalesGateway api, PasswordHasher passwords) {
+        this.services = services;
+        this.api = api;
+        this.passwords = passwords;
+    }
+
+    // ---- sessions
+
+    /**
+     * Wraps the login route to refuse the published sample password if this node is reachable from other machines. The
+     * check runs on every node that the request passes through, because the coordinator itself may listen on loopback
+     * only.
+     */
+    public RouteTable.Route withoutSampleLogins(RouteTable.Route route) {
+        return services.accounts().sampleLogins()
+                ? route
+                : exchange -> {
+                    JsonBody body = JsonBody.of(exchange, "cpf", "password");
+                    if (DemoData.isLogin(Cpf.parse(body.text("cpf")), body.text("password"))) {
+                        throw Problem.of(
+                                403,
+                                "sample-password",
+                                "the password of the sample users is public, and other machines reach this server: set"
+                                        + " another one, as a manager or at a node that only its own machine reaches");
+                    }
+                    return route.answer(exchange);
+                };
+    }
+
+    /** {@code POST /api/session {cpf, password}}. */
+    public CompletionStage<Reply> logIn(Exchange exchange) {
+        JsonBody body = JsonBody.of(exchange, "cpf", "password");
+        Cpf cpf = Cpf.parse(body.text("cpf"));
+        String password = body.text("password");
+        Optional<User> known = services.database().read(view -> view.user(cpf));
+        // This node's data may be too old to have the account, so read again once it is up to date.
+        CompletionStage<Optional<User>> account = known.isPresent()
+                ? CompletableFuture.completedFuture(known)
+                : api.readConfirmed(view -> view.user(cpf));
+        return account.thenCompose(user -> checkPassword(cpf, user, password)
+                .thenCompose(matched -> openSession(cpf, user.orElseThrow().passwordHash())));
+    }
+
+    /** Checks a password. Rejects a locked account before hashing anything, and counts a wrong password in the log. */
+    private CompletionStage<Void> checkPassword(Cpf cpf, Optional<User> user, String password) {
+        failedLogins.countAttempt(cpf, services.clock(), "failed logins with this CPF");
+        checkNotLocked(services.database()
+                .read(view -> view.failures(cpf))
+                .map(SalesState.LoginFailures::lockedUntilMillis)
+                .orElse(0L));
+        // A closed account must be indistinguishable from a missing one.
+        Optional<User> open = user.filter(found -> !found.isClosed());
+        return passwords
+                .matches(password, open.map(User::passwordHash).orElse(null))
+                .thenCompose(matches -> {
+                    if (matches) {
+                        failedLogins.remove(cpf);
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    if (open.isEmpty()) {
+                        throw wrongLogin();
+                    }
+                    return api.submit(new Command.NoteFailedLogin(cpf, api.now()), Decision.LoginNoted.class)
+                            .thenApply(noted -> {
+                                checkNotLocked(noted.lockedUntilMillis());
+                                throw wrongLogin();
+                            });
+                });
+    }
+
+    private static Problem wrongLogin() {
+        return Problem.of(401, "wrong-login", "the CPF or the password is wrong");
+    }
+
+    private void checkNotLocked(long lockedUntilMillis) {
+        long left = lockedUntilMillis - api.now();
+        if (left > 0) {
+            throw Problem.rateLimited(
+                    Decision.Reason.LOCKED.word(), left, "too many wrong passwords: the account is locked");
+        }
+    }
+
+    /**
+     * Opens a session after a successful password check.
+     *
+     * @param checkedHash the hash that the password was compared with
+     */
+    private CompletionStage<Reply> openSession(Cpf cpf, String checkedHash) {
+        byte[] bytes = new byte[TOKEN_BYTES];
+        random.nextBytes(bytes);
+        String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+        long now = api.now();
+        long expires = now + services.sessionTtl().toMillis();
+        Session session = new Session(Caller.hash(token), cpf, expires);
+        return api.submit(new Command.OpenSession(session, now), Decision.SessionOpened.class)
+                .thenCompose(opened -> {
+                    if (opened.user().passwordHash().equals(checkedHash)) {
+                        return CompletableFuture.completedFuture(Reply.ok(Json.object()
+                                .put("token", token)
+                                .put("name", opened.user().name())
+                                .put("role", opened.user().role().word())
+                                .put("cpf", cpf.digits())
+                                .put("expires", Json.time(expires))));
+                    }
+                    // The password changed during the login. That ended all existing sessions, so end this one too.
+                    return closeSession(session.tokenHash()).thenApply(closed -> {
+                        throw wrongLogin();
+                    });
+                });
+    }
+
+    private CompletionStage<Decision.SessionClosed> closeSession(Value.Bytes session) {
+        return api.submit(new Command.CloseSession(session), Decision.SessionClosed.class);
+    }
+
+    /** {@code GET /api/session}: the logged-in user, and the present time in the time zone of dates. */
+    public CompletionStage<Reply> whoAmI(Exchange exchange) {
+        return api.read(
+                exchange, (view, caller) -> Reply.ok(Json.user(caller.user()).put("now", services.now())));
+    }
+
+    /** {@code DELETE /api/session}. */
+    public CompletionStage<Reply> logOut(Exchange exchange) {
+        return api.authenticate(exchange)
+                .thenCompose(caller -> closeSession(caller.session()))
+                .thenApply(closed -> Reply.ok(Json.object().put("closed", true)));
+    }
+
+    // ---- passwords
+
+    /** {@code POST /api/session/password {current, password}}: changes the caller's password, ends other sessions. */
+    public CompletionStage<Reply> changePassword(Exchange exchange) {
+        JsonBody body = JsonBody.of(exchange, "current", "password");
+        String current = body.text("current");
+        String next = body.text("password");
+        PasswordHasher.check(next);
+        return api.authenticate(exchange).thenCompose(caller -> {
+            Cpf cpf = caller.cpf();
+            return checkPassword(cpf, Optional.of(caller.user()), current)
+                    .thenCompose(matched -> setPassword(cpf, next, cpf, Optional.of(caller.session())));
+        });
+    }
+
+    /** {@code POST /api/users/{cpf}/password {password}}: set by a manager; also unlocks or opens the account. */
+    public CompletionStage<Reply> resetPassword(Exchange exchange) {
+        Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
+        String next = JsonBody.of(exchange, "password").text("password");
+        PasswordHasher.check(next);
+        return api.authenticateManager(exchange, "sets the password of another").thenCompose(caller -> {
+            checkExists(cpf);
+            return setPassword(cpf, next, caller.cpf(), Optional.empty());
+        });
+    }
+
+    private void checkExists(Cpf cpf) {
+        if (services.database().read(view -> view.user(cpf)).isEmpty()) {
+            throw Problem.of(404, Decision.Reason.UNKNOWN_USER.word(), "no account with this CPF");
+        }
+    }
+
+    private CompletionStage<Reply> setPassword(Cpf cpf, String password, Cpf by, Optional<Value.Bytes> keep) {
+        return passwords
+                .hash(password)
+                .thenCompose(hash -> api.submit(
+                        new Command.ChangePassword(cpf, hash, by, keep, api.now()), Decision.PasswordChanged.class))
+                .thenApply(changed -> Reply.ok(Json.object().put("changed", true)));
+    }
+
+    // ---- accounts
+
+    /** {@code POST /api/users {cpf, name, birthYear, password, role}}. */
+    public CompletionStage<Reply> register(Exchange exchange) {
+        JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
+        Cpf cpf = Cpf.parse(body.text("cpf"));
+        if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
+            throw Problem.of(400, "bad-cpf", "the check digits of this CPF do not fit; is it typed correctly?");
+        }
+        String name = InputValidation.name("name", body.text("name"));
+        int birthYear = InputValidation.birthYear(body.number("birthYear"), services.today());
+        Role role = Role.parse(body.text("role"));
+        String password = body.text("password");
+        PasswordHasher.check(password);
+        return creator(exchange, role)
+                .thenCompose(by -> passwords
+                        .hash(password)
+                        .thenCompose(hash -> api.submit(
+                                new Command.RegisterUser(new User(cpf, name, birthYear, role, hash), by, api.now()),
+                                Decision.UserRegistered.class)))
+                .thenApply(registered -> new Reply(201, Json.user(registered.user())));
+    }
+
+    /**
+     * Returns the user who creates the account; empty for sellers who sign up themselves. Only managers create
+     * managers.
+     */
+    private CompletionStage<Optional<Cpf>> creator(Exchange exchange, Role role) {
+        boolean open = services.accounts().openRegistration();
+        if (role == Role.SELLER && exchange.header("Authorization") == null) {
+            if (!open) {
+                throw Problem.of(403, "registration-closed", "only managers open accounts here; ask one of them");
+            }
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        return (role == Role.MANAGER || !open
+                        ? api.authenticateManager(
+                                exchange, role == Role.MANAGER ? "creates a manager's account" : "opens accounts here")
+                        : api.authenticate(exchange))
+                .thenApply(caller -> Optional.of(caller.cpf()));
+    }
+
+    /**
+     * {@code POST /api/users/{cpf}/close}: ends the user's sessions and refuses logins until a manager sets a new
+     * password.
+     */
+    public CompletionStage<Reply> close(Exchange exchange) {
+        Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
+        return api.authenticateManager(exchange, "closes an account")
+                .thenCompose(caller -> {
+                    checkExists(cpf);
+                    return api.submit(
+                            new Command.CloseAccount(cpf, Optional.of(caller.cpf()), api.now()),
+                            Decision.AccountClosed.class);
+                })
+                .thenApply(closed -> Reply.ok(Json.user(closed.user())));
+    }
+
+    /** {@code GET /api/users?role=}: lists accounts, for managers. */
+    public CompletionStage<Reply> list(Exchange exchange) {
+        Role role = QueryParameters.of(exchange, "role")
+                .optional("role")
+                .map(Role::parse)
+                .orElse(Role.SELLER);
+        return api.readAsManager(
+                exchange, "lists the accounts", view -> Reply.ok(Json.list("users", view.users(role), Json::user)));
+    }
+}

@@ -1,0 +1,156 @@
+package dev.regente.sales.http.api;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.file.DuplicateFinder;
+import dev.regente.sales.file.FileSummary;
+import dev.regente.sales.file.SaleBatch;
+import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.http.api.ImportRoutes.ImportOptions;
+import dev.regente.sales.http.api.ImportRoutes.ParsedFile;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.table.Columns;
+import dev.regente.sales.table.Doubt;
+import dev.regente.sales.table.Field;
+import dev.regente.sales.table.Labels;
+import dev.regente.sales.table.UnusableFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Builds the JSON response of {@link ImportRoutes}: what an uploaded file contains, or why it cannot be imported. */
+final class ImportPreview {
+    private static final int MAX_BAD_LINES = 100;
+
+    private ImportPreview() {}
+
+    static ObjectNode describe(UnusableFile e) {
+        ObjectNode problem = Json.object().put("reason", e.reason());
+        e.arguments().forEach(problem.putArray("values")::add);
+        e.headings().forEach(problem.putArray("headings")::add);
+        Labels.all(e.headings()).forEach(problem.putArray("labels")::add);
+        ObjectNode answer = Json.object().set("unusable", problem);
+        addDoubts(answer, e.doubts());
+        return answer;
+    }
+
+    private static void addDoubts(ObjectNode answer, List<Doubt> doubts) {
+        ArrayNode all = answer.putArray("doubts");
+        for (Doubt doubt : doubts) {
+            ObjectNode one = all.addObject()
+                    .put("kind", doubt.kind().word())
+                    .put("column", doubt.column())
+                    .put("stops", doubt.stops());
+            addChoices(one, doubt.choices());
+        }
+    }
+
+    private static void addChoices(ObjectNode parent, List<Doubt.Choice> choices) {
+        ArrayNode all = parent.putArray("choices");
+        for (Doubt.Choice choice : choices) {
+            ObjectNode one = all.addObject()
+                    .put("text", choice.text())
+                    .put("lines", choice.lines())
+                    .put("total", choice.sum().toPlainString());
+            choice.answers().forEach(one.putArray("answers")::add);
+        }
+    }
+
+    static ObjectNode describe(ParsedFile found, ImportOptions options) throws IOException {
+        FileSummary summary = found.summary();
+        ObjectNode answer = sum(Json.object(), summary.all());
+        answer.set("returns", sum(Json.object(), summary.returns()));
+        ArrayNode stores = answer.putArray("stores");
+        summary.stores()
+                .forEach((id, total) -> stores.add(sum(
+                        Json.object().put("id", id).put("name", found.catalog().storeName(id)), total)));
+        Columns columns = found.file().columns();
+        ArrayNode headings = answer.putArray("columns");
+        for (int i = 0; i < columns.width(); i++) {
+            headings.addObject()
+                    .put("heading", columns.header().get(i))
+                    .put("label", columns.label(i))
+                    .put(
+                            "role",
+                            columns.field(i)
+                                    .map(field -> field == Field.AMOUNT && columns.hasUnitPrices()
+                                            ? "unit-price"
+                                            : field.name().toLowerCase(Locale.ROOT))
+                                    .orElse(""));
+        }
+        found.file().table().sheets().forEach(answer.putArray("sheets")::add);
+        ArrayNode notes = answer.putArray("notes");
+        summary.notes().forEach(note -> {
+            ArrayNode values = notes.addObject().put("note", note.word()).putArray("values");
+            note.arguments().forEach(value -> values.add(String.valueOf(value)));
+        });
+        addDoubts(answer, found.file().doubts());
+        ArrayNode breakdowns = answer.putArray("breakdowns");
+        found.file()
+                .breakdowns()
+                .forEach(column -> addChoices(breakdowns.addObject().put("column", column.column()), column.values()));
+        answer.put("badCount", summary.badCount());
+        ArrayNode bad = answer.putArray("bad");
+        summary.bad().stream().limit(MAX_BAD_LINES).forEach(line -> bad.addObject()
+                .put("line", line.line())
+                .put("reason", line.reason())
+                .put("detail", line.detail())
+                .put("value", line.value()));
+        answer.put("voided", summary.voidedCount())
+                .put("skipped", summary.skippedCount())
+                .put("changed", summary.duplicates().changedCount())
+                .put("same", summary.duplicates().sameCount())
+                .put("alike", summary.duplicates().similarCount())
+                .put("takenBack", summary.duplicates().voidedCount());
+        addBatches(answer, found, options);
+        return answer;
+    }
+
+    private static ObjectNode sum(ObjectNode object, FileSummary.Sum sum) {
+        object.put("sales", sum.count()).put("total", sum.total().toPlainString());
+        return sum.count() == 0
+                ? object
+                : object.put("from", sum.from().toString()).put("to", sum.to().toString());
+    }
+
+    /** Adds the sales that are not recorded yet, as {@code POST /api/batches} accepts them. */
+    private static void addBatches(ObjectNode answer, ParsedFile found, ImportOptions options) throws IOException {
+        DuplicateFinder duplicates = found.summary().duplicates();
+        List<SalesFile.Row> rows = new ArrayList<>();
+        long[] characters = {0};
+        found.file().<UnusableFile>read(row -> {
+            // A small workbook can repeat one long text in every row. Limit the response to the size that a text file
+            // could cause.
+            characters[0] += Stream.of(
+                            row.product(),
+                            row.note(),
+                            row.seller(),
+                            row.details().payment(),
+                            row.details().customer())
+                    .filter(Objects::nonNull)
+                    .mapToInt(String::length)
+                    .sum();
+            if (characters[0] > ImportRoutes.MAX_FILE_BYTES) {
+                throw new UnusableFile("file-too-large", "unpacked", String.valueOf(ImportRoutes.MAX_FILE_BYTES));
+            }
+            duplicates.toRecord(row.withoutText(), options.alsoAlike()).ifPresent(rows::add);
+        });
+        long left = rows.stream().filter(row -> !duplicates.isRecorded(row)).count();
+        UUID id = duplicates.importId(found.file());
+        ArrayNode batches =
+                answer.put("import", id.toString()).put("left", left).putArray("batches");
+        for (int start = 0; start < rows.size(); start += SaleBatch.SIZE) {
+            SaleBatch batch = new SaleBatch(rows.subList(start, Math.min(rows.size(), start + SaleBatch.SIZE)));
+            batches.addObject()
+                    .put("id", batch.id().toString())
+                    .put("import", id.toString())
+                    .put("file", options.file())
+                    .set("sales", JsonBody.JSON.valueToTree(batch.fields()));
+        }
+    }
+}

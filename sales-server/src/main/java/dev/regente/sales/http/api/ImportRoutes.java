@@ -1,0 +1,226 @@
+package dev.regente.sales.http.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.InputValidation;
+import dev.regente.sales.domain.Role;
+import dev.regente.sales.file.Catalog;
+import dev.regente.sales.file.FileSummary;
+import dev.regente.sales.file.Place;
+import dev.regente.sales.file.SalesFile;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.QueryParameters;
+import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.table.Answers;
+import dev.regente.sales.table.Days;
+import dev.regente.sales.table.FileContent;
+import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.Money;
+import dev.regente.sales.table.UnusableFile;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+
+/**
+ * Previews a file uploaded on the import page, using the same rules as the {@code import} command. The route stores
+ * nothing. To record the sales, the page posts the batches in the response to {@code POST /api/batches}.
+ */
+public final class ImportRoutes {
+    /** The maximum size of an uploaded file. */
+    public static final long MAX_FILE_BYTES = 4L << 20;
+
+    public static final String PATH = "/api/import-preview";
+
+    /** The time limit for parsing one file. */
+    public static final Duration DEADLINE = Duration.ofSeconds(10);
+
+    private static final int MAX_NEW_NAMES = 50;
+
+    private final RouteContext services;
+    private final SalesGateway api;
+    private final Executor workers;
+
+    /** Allows one upload at a time, because parsing can take seconds of CPU time and much memory. */
+    private final Semaphore parserPermit = new Semaphore(1);
+
+    public ImportRoutes(RouteContext services, SalesGateway api, Executor workers) {
+        this.workers = workers;
+        this.services = services;
+        this.api = api;
+    }
+
+    /** The import options from the query parameters. */
+    record ImportOptions(SalesFile.Hints hints, String file, boolean alsoAlike, boolean sameIds, BigDecimal total) {}
+
+    /** A parsed file with its summary. */
+    record ParsedFile(Catalog catalog, SalesFile file, FileSummary summary) {}
+
+    /**
+     * {@code POST
+     * /api/import-preview?file=&sheet=&encoding=&order=&store=&seller=&zone=&columns=&answers=&alike=&ids=&total=} with
+     * the file as body. {@code columns} is a JSON object with other names for headings, and an empty name for a column
+     * to ignore. {@code answers} is a JSON array of {@link Answers}. {@code ids=same} says that an id of the file means
+     * the same sale as in other files. {@code total} is the sum that the file must have.
+     */
+    public CompletionStage<Reply> preview(Exchange exchange) {
+        ImportOptions options = parseOptions(QueryParameters.of(
+                exchange,
+                "file",
+                "sheet",
+                "encoding",
+                "order",
+                "store",
+                "seller",
+                "zone",
+                "columns",
+                "answers",
+                "alike",
+                "ids",
+                "total"));
+        CompletionStage<Uploader> uploader = api.read(exchange, ImportRoutes::uploader);
+        // Refuse at once instead of queueing, so that waiting files do not fill the heap.
+        if (!parserPermit.tryAcquire()) {
+            throw Problem.retryLater(429, "busy", 2, "another file is being read; try again in a moment");
+        }
+        return uploader.thenCompose(known -> preview(exchange, options, known))
+                .whenComplete((any, failure) -> parserPermit.release());
+    }
+
+    /** The stores and sellers that the uploading user may record sales for, and whether that user is a manager. */
+    private record Uploader(Catalog catalog, boolean isManager) {}
+
+    private static Uploader uploader(SalesView view, Caller caller) {
+        List<Place> stores = view.stores().stream()
+                .map(store -> new Place(store.id(), store.name()))
+                .toList();
+        List<Place> sellers = !caller.isManager()
+                ? List.of()
+                : view.users(Role.SELLER).stream()
+                        .filter(user -> !user.isClosed())
+                        .map(user -> new Place(user.cpf().digits(), user.name()))
+                        .toList();
+        return new Uploader(Catalog.of(stores, sellers), caller.isManager());
+    }
+
+    /** Parses the file on a worker thread. Holds a database connection only while it looks for duplicates. */
+    private CompletionStage<Reply> preview(Exchange exchange, ImportOptions options, Uploader uploader) {
+        Limits limits = Limits.ofUpload(DEADLINE);
+        return CompletableFuture.supplyAsync(
+                        () -> unchecked(() -> read(FileContent.of(exchange.body(), limits), options, uploader)),
+                        workers)
+                .thenCompose(found -> api.read(
+                        exchange,
+                        (view, caller) -> unchecked(
+                                () -> findDuplicates(found, options, new VisibleSales(view, caller, limits)))))
+                .thenApplyAsync(found -> Reply.ok(unchecked(() -> ImportPreview.describe(found, options))), workers)
+                .exceptionally(failure -> {
+                    if (Problem.cause(failure) instanceof UnusableFile unusable) {
+                        return Reply.ok(ImportPreview.describe(unusable));
+                    }
+                    throw new CompletionException(Problem.cause(failure));
+                });
+    }
+
+    private interface FileStep<T> {
+        T run() throws IOException;
+    }
+
+    private static <T> T unchecked(FileStep<T> step) {
+        try {
+            return step.run();
+        } catch (UnusableFile e) {
+            throw new CompletionException(e);
+        } catch (IOException e) {
+            throw new CompletionException(new UnusableFile("file-workbook"));
+        }
+    }
+
+    private ImportOptions parseOptions(QueryParameters query) {
+        Map<String, String> newNames = new HashMap<>();
+        query.optional("columns").ifPresent(text -> {
+            JsonNode names = JsonBody.parse(text.getBytes(StandardCharsets.UTF_8));
+            names.properties()
+                    .forEach(name -> newNames.put(name.getKey(), name.getValue().asText()));
+        });
+        if (newNames.size() > MAX_NEW_NAMES) {
+            throw Problem.of(400, "bad-columns", "columns names at most " + MAX_NEW_NAMES + " columns");
+        }
+        Answers answers = query.optional("answers").map(ImportRoutes::answers).orElse(Answers.NONE);
+        try {
+            return new ImportOptions(
+                    new SalesFile.Hints(
+                            query.optional("sheet").orElse(null),
+                            query.optional("encoding").map(Charset::forName).orElse(null),
+                            query.either("order", "day-first", "month-first")
+                                    .map(dayFirst -> dayFirst ? Days.Order.DAY_FIRST : Days.Order.MONTH_FIRST)
+                                    .orElse(null),
+                            query.id("store").orElse(null),
+                            query.optional("seller")
+                                    .map(cpf -> Cpf.parse(cpf).digits())
+                                    .orElse(null),
+                            query.optional("zone").map(ZoneId::of).orElse(services.zone()),
+                            newNames,
+                            answers),
+                    InputValidation.optional("file", query.optional("file").orElse(""), InputValidation.MAX_NAME),
+                    query.optional("alike").filter("true"::equals).isPresent(),
+                    query.optional("ids").filter("same"::equals).isPresent(),
+                    query.optional("total").map(ImportRoutes::total).orElse(null));
+        } catch (DateTimeException | IllegalArgumentException e) {
+            throw Problem.of(400, "bad-parameter", "the encoding or the time zone is unknown");
+        }
+    }
+
+    private static BigDecimal total(String text) {
+        return Money.parse(text, Money.Decimals.UNKNOWN)
+                .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total is an amount like 1234.50"));
+    }
+
+    private static Answers answers(String text) {
+        try {
+            List<String> texts = new ArrayList<>();
+            JsonNode list = JsonBody.JSON.readTree(text);
+            if (!list.isArray()) {
+                throw new IllegalArgumentException("it is no array");
+            }
+            list.forEach(answer -> texts.add(answer.asText()));
+            return Answers.NONE.and(texts);
+        } catch (IOException e) {
+            throw Problem.of(400, "bad-answers", "the parameter answers is not JSON");
+        } catch (IllegalArgumentException e) {
+            throw Problem.of(400, "bad-answers", "the parameter answers is a JSON array of answers: " + e.getMessage());
+        }
+    }
+
+    private ParsedFile read(FileContent content, ImportOptions options, Uploader uploader) throws IOException {
+        SalesFile file = SalesFile.open(content, options.hints(), uploader.catalog());
+        FileSummary summary = file.check(() -> new FileSummary(services.today(), uploader.isManager(), lines -> {}));
+        file.requireCertain();
+        file.requireTotal(options.total());
+        return new ParsedFile(uploader.catalog(), file, summary);
+    }
+
+    private static ParsedFile findDuplicates(ParsedFile found, ImportOptions options, VisibleSales recorded)
+            throws UnusableFile {
+        FileSummary summary = found.summary();
+        summary.duplicates().compare(recorded, found.file(), options.file(), summary.stores(), options.sameIds());
+        return found;
+    }
+}

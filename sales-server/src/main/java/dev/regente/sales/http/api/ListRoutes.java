@@ -1,0 +1,128 @@
+package dev.regente.sales.http.api;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.database.SaleFilter;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.InputValidation;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.QueryParameters;
+import dev.regente.sales.http.exchange.Reply;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Routes for lists of sales, as pages or CSV, and for the audit trail. Sellers see their own sales, managers all. */
+public final class ListRoutes {
+    private static final int DEFAULT_LIMIT = 50;
+    private static final int MAX_LIMIT = 500;
+
+    /**
+     * The maximum number of concurrent exports. Each one keeps querying the database until its client has received
+     * everything.
+     */
+    private static final int MAX_EXPORTS = 2;
+
+    private static final Pattern CURSOR = Pattern.compile("([0-9-]{10})\\.([0-9]{1,18})");
+
+    private final SalesGateway api;
+    private final SalesData database;
+    private final Executor threads;
+    private final Semaphore exports = new Semaphore(MAX_EXPORTS);
+
+    /** Creates the routes. Exports query the database on {@code threads}. */
+    public ListRoutes(SalesGateway api, SalesData database, Executor threads) {
+        this.api = api;
+        this.database = database;
+        this.threads = threads;
+    }
+
+    /** {@code GET /api/sales?from=&to=&seller=&store=&chain=&voided=&limit=&after=}. */
+    public CompletionStage<Reply> sales(Exchange exchange) {
+        QueryParameters query =
+                QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "limit", "after");
+        SaleFilter filter = filter(query);
+        int limit = limit(query);
+        return api.read(exchange, (view, caller) -> {
+            List<SalesView.ListedSale> page = view.list(visibleTo(caller, filter), limit + 1);
+            boolean more = page.size() > limit;
+            List<SalesView.ListedSale> shown = more ? page.subList(0, limit) : page;
+            ObjectNode answer = Json.list("sales", shown, listed -> Json.sale(listed.sale()));
+            return Reply.ok(answer.put("next", more ? cursor(shown.get(limit - 1)) : null));
+        });
+    }
+
+    /** {@code GET /api/sales.csv?for=spreadsheet}, with the same filters, without pages. */
+    public CompletionStage<Reply> csv(Exchange exchange) {
+        QueryParameters query = QueryParameters.of(exchange, "from", "to", "seller", "store", "chain", "voided", "for");
+        SaleFilter filter = filter(query);
+        SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
+        CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
+        if (!exports.tryAcquire()) {
+            throw Problem.retryLater(429, "busy", 5, "two exports run already; try again when one is done");
+        }
+        return visible.thenCompose(sales -> SalesCsv.write(exchange, database, sales, form, threads))
+                .whenComplete((any, failure) -> exports.release())
+                .thenApply(written -> null);
+    }
+
+    /** {@code GET /api/audit?before=&limit=}: the audit trail, the latest entry first, for managers. */
+    public CompletionStage<Reply> audit(Exchange exchange) {
+        QueryParameters query = QueryParameters.of(exchange, "before", "limit");
+        long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
+        int limit = limit(query);
+        return api.readAsManager(exchange, "reads the audit trail", view -> {
+            var lines = view.audit(before, limit);
+            Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
+            return Reply.ok(Json.list("audit", lines, Json::audit).put("next", next));
+        });
+    }
+
+    private static SaleFilter visibleTo(Caller caller, SaleFilter filter) {
+        if (caller.isManager()) {
+            return filter;
+        }
+        filter.seller().ifPresent(seller -> caller.requireOwnerOrManager(seller, "sees the sales of others"));
+        return new SaleFilter(
+                filter.period(),
+                Optional.of(caller.cpf()),
+                filter.store(),
+                filter.chain(),
+                filter.voided(),
+                filter.after());
+    }
+
+    private static SaleFilter filter(QueryParameters query) {
+        return new SaleFilter(
+                query.period(),
+                query.optional("seller").map(Cpf::parse),
+                query.id("store"),
+                query.id("chain"),
+                query.either("voided", "true", "false"),
+                query.optional("after").map(ListRoutes::parseCursor));
+    }
+
+    private static String cursor(SalesView.ListedSale listed) {
+        return listed.sale().date() + "." + listed.seq();
+    }
+
+    private static SaleFilter.Cursor parseCursor(String cursor) {
+        Matcher form = CURSOR.matcher(cursor);
+        if (!form.matches()) {
+            throw Problem.of(400, "bad-after", "the parameter after is the value of next in the page before");
+        }
+        return new SaleFilter.Cursor(InputValidation.date("after", form.group(1)), Long.parseLong(form.group(2)));
+    }
+
+    private static int limit(QueryParameters query) {
+        return (int) query.number("limit", 1, MAX_LIMIT, DEFAULT_LIMIT);
+    }
+}

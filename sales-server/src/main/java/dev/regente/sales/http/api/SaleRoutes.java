@@ -1,0 +1,113 @@
+package dev.regente.sales.http.api;
+
+import dev.regente.sales.domain.Cents;
+import dev.regente.sales.domain.Command;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.Decision;
+import dev.regente.sales.domain.InputValidation;
+import dev.regente.sales.domain.InvalidInput;
+import dev.regente.sales.domain.Role;
+import dev.regente.sales.domain.Sale;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.Reply;
+import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.RouteContext;
+import java.time.LocalDate;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Routes that record, show and void a sale. */
+public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metrics) {
+    private static final int MAX_PAYMENT = 40;
+    private static final String[] FIELDS = {
+        "id", "store", "amount", "date", "product", "note", "payment", "customer", "returned", "original"
+    };
+
+    /**
+     * {@code POST /api/sales {id, store, amount, date?, product?, note?, payment?, customer?, returned?, original?}};
+     * the header {@code Idempotency-Key} may contain the id. {@code returned} marks a return: the amount was paid out,
+     * and responses and totals show it as negative. {@code original} is the id of the returned sale, if known.
+     *
+     * <p>A sale is acknowledged, with 201, once a majority of the nodes has it on disk.
+     */
+    public CompletionStage<Reply> record(Exchange exchange) {
+        JsonBody body = JsonBody.of(exchange, FIELDS);
+        String id = saleId(exchange, body);
+        return api.authenticate(exchange)
+                .thenCompose(caller -> {
+                    if (caller.user().role() != Role.SELLER) {
+                        throw Problem.of(403, "not-a-seller", "only a seller records sales");
+                    }
+                    LocalDate today = services.today();
+                    Sale sale = parseSale(body, id, caller.cpf(), today);
+                    return api.submit(new Command.RecordSale(sale, today, api.now()), Decision.SaleRecorded.class);
+                })
+                .thenApply(recorded -> {
+                    metrics.countSale(recorded.repeat());
+                    return Reply.recorded(recorded.repeat(), Json.sale(recorded.sale()));
+                });
+    }
+
+    /** Parses the sale in a request. */
+    static Sale parseSale(JsonBody body, String id, Cpf seller, LocalDate today) {
+        Optional<LocalDate> date = body.optionalText("date").map(text -> InputValidation.date("date", text));
+        boolean returned = body.flag("returned");
+        String original = body.optionalText("original").orElse("");
+        if (!original.isEmpty() && !returned) {
+            throw new InvalidInput(
+                    "original", "only a return names the sale whose goods came back: say returned: true");
+        }
+        return new Sale(
+                id,
+                seller,
+                InputValidation.id("store", body.text("store")),
+                Cents.parse(body.text("amount")),
+                date.orElse(today),
+                date.isPresent(),
+                optional(body, "product", InputValidation.MAX_PRODUCT),
+                optional(body, "note", InputValidation.MAX_NOTE),
+                Optional.empty(),
+                new Sale.Details(
+                        returned,
+                        original.isEmpty() ? "" : InputValidation.id("original", original),
+                        optional(body, "payment", MAX_PAYMENT),
+                        optional(body, "customer", InputValidation.MAX_NAME)));
+    }
+
+    private static String optional(JsonBody body, String field, int max) {
+        return InputValidation.optional(field, body.optionalText(field).orElse(""), max);
+    }
+
+    private static String saleId(Exchange exchange, JsonBody body) {
+        String header = exchange.header("Idempotency-Key");
+        Optional<String> field = body.optionalText("id");
+        if (header != null && field.isPresent() && !field.get().equals(header)) {
+            throw Problem.of(400, "two-ids", "the header Idempotency-Key and the field id differ; send one of them");
+        }
+        return InputValidation.id("id", header != null ? header : body.text("id"));
+    }
+
+    /** {@code GET /api/sales/{id}}. Sellers see their own sales, managers all. */
+    public CompletionStage<Reply> find(Exchange exchange) {
+        return api.read(exchange, (view, caller) -> {
+            Sale sale = view.sale(exchange.pathParam("id"))
+                    .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.word(), "there is no such sale"));
+            caller.requireOwnerOrManager(sale.seller(), "sees the sales of others");
+            return Reply.ok(Json.sale(sale));
+        });
+    }
+
+    /** {@code POST /api/sales/{id}/void {reason}}. */
+    public CompletionStage<Reply> voidSale(Exchange exchange) {
+        String id = InputValidation.id("id", exchange.pathParam("id"));
+        String reason = InputValidation.reason(JsonBody.of(exchange, "reason").text("reason"));
+        return api.authenticateManager(exchange, "voids a sale")
+                .thenCompose(caller -> api.submit(
+                        new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
+                        Decision.SaleVoided.class))
+                .thenApply(voided -> Reply.ok(Json.sale(voided.sale())));
+    }
+}

@@ -1,0 +1,176 @@
+package dev.regente.sales.http.api;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Command;
+import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.Decision;
+import dev.regente.sales.http.access.RateLimiter;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.LogException;
+import dev.regente.sales.log.SalesLog;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * Gives the routes access to the sales system: authenticates callers, reads the state, submits commands to the log.
+ * Dependent stages never run on the log's threads, so they may block.
+ */
+public final class SalesGateway {
+    private final RouteContext services;
+    private final SalesData database;
+    private final SalesLog log;
+    private final RateLimiter limiter;
+    private final Executor workers;
+    private final Executor decisionExecutor;
+
+    /**
+     * Creates the gateway.
+     *
+     * @param workers runs database reads
+     * @param decisionExecutor runs the stages that follow a command's decision
+     */
+    public SalesGateway(RouteContext services, RateLimiter limiter, Executor workers, Executor decisionExecutor) {
+        this.services = services;
+        this.database = services.database();
+        this.log = services.log();
+        this.limiter = limiter;
+        this.workers = workers;
+        this.decisionExecutor = work -> {
+            try {
+                decisionExecutor.execute(work);
+            } catch (RejectedExecutionException e) {
+                throw LogException.unknown("the node stops");
+            }
+        };
+    }
+
+    long now() {
+        return services.clock().millis();
+    }
+
+    // ---- authentication
+
+    /**
+     * Authenticates the caller of a write. If the session is unknown, it may be new, so this looks again once the data
+     * is up to date.
+     */
+    CompletionStage<Caller> authenticate(Exchange exchange) {
+        Value.Bytes session = exchange.session();
+        Optional<SalesData.Login> known = database.cachedLogin(session);
+        if (known.isPresent()) {
+            return CompletableFuture.completedFuture(caller(session, known));
+        }
+        return CompletableFuture.supplyAsync(() -> database.login(session), workers)
+                .thenCompose(login -> login.isPresent()
+                        ? CompletableFuture.completedFuture(caller(session, login))
+                        : readConfirmed(view -> caller(session, view.login(session))));
+    }
+
+    /** Authenticates the caller of a write that only managers may make. */
+    CompletionStage<Caller> authenticateManager(Exchange exchange, String action) {
+        return authenticate(exchange).thenApply(caller -> {
+            caller.requireManager(action);
+            return caller;
+        });
+    }
+
+    /**
+     * Validates a session and returns its user. From then on, the session's requests count against its own rate limit.
+     */
+    public Caller caller(Value.Bytes session, Optional<SalesData.Login> login) {
+        if (login.isEmpty()) {
+            limiter.removeSession(session);
+            throw Problem.of(401, "no-session", "there is no such session; it may have ended: log in again");
+        }
+        if (login.get().expiresMillis() <= now()) {
+            throw Problem.of(401, "session-expired", "the session has expired; log in again");
+        }
+        limiter.addSession(session);
+        return new Caller(login.get().user(), session);
+    }
+
+    // ---- reading
+
+    /** Reads one consistent state for a logged-in caller: up to date, unless the caller accepts stale data. */
+    public <T> CompletionStage<T> read(Exchange exchange, BiFunction<SalesView, Caller, T> query) {
+        Value.Bytes session = exchange.session();
+        Function<SalesView, T> work = view -> query.apply(view, caller(session, view.login(session)));
+        return exchange.staleMillis().isPresent()
+                ? CompletableFuture.supplyAsync(() -> database.read(work), workers)
+                : readConfirmed(work);
+    }
+
+    /** Reads one consistent state as {@link #read} does, but only for managers. */
+    <T> CompletionStage<T> readAsManager(Exchange exchange, String action, Function<SalesView, T> query) {
+        return read(exchange, (view, caller) -> {
+            caller.requireManager(action);
+            return query.apply(view);
+        });
+    }
+
+    /** Reads a state that contains everything that was acknowledged before this call. */
+    <T> CompletionStage<T> readConfirmed(Function<SalesView, T> query) {
+        return log.confirmRead().thenApplyAsync(any -> database.read(query), workers);
+    }
+
+    // ---- writing
+
+    /**
+     * Submits a command to the log. If the command is declined, the stage fails with a {@link Problem}.
+     *
+     * @param kind the type of the expected decision
+     */
+    <D extends Decision> CompletionStage<D> submit(Command command, Class<D> kind) {
+        checkReadableByAll(command);
+        return submit(CommandCodec.encode(command)).thenApply(decision -> {
+            if (decision instanceof Decision.Declined declined) {
+                throw Problem.of(declined);
+            }
+            return kind.cast(decision);
+        });
+    }
+
+    /** Submits an encoded command, and returns the decision. */
+    CompletionStage<Decision> submit(Value.Bytes payload) {
+        // The empty callback moves all later stages to this executor, even after a failure.
+        return log.submit(payload).whenCompleteAsync((decision, failure) -> {}, decisionExecutor);
+    }
+
+    /**
+     * Rejects a command that a voter running an older release cannot read, because that voter would halt at the entry.
+     * If the log already has entries of that format, all running voters can read it.
+     */
+    void checkReadableByAll(Command command) {
+        voterUnableToRead(CommandCodec.layout(command)).ifPresent(node -> {
+            throw Problem.of(
+                    409,
+                    "old-node",
+                    "node " + node.id().number()
+                            + (node.layout() == 0
+                                    ? " has not said yet that it understands"
+                                    : " does not yet understand")
+                            + (CommandCodec.layout(command) == CommandCodec.CLOSED_ACCOUNTS
+                                    ? " closed accounts"
+                                    : " returns, payments, customers and the undo of imports")
+                            + ": run the newest version on every node");
+        });
+    }
+
+    /** Returns a voter that cannot read this format version of log entries, or has not yet reported that it can. */
+    Optional<ClusterStatus.Node> voterUnableToRead(long layout) {
+        return layout <= CommandCodec.VERSION || database.read(SalesView::layout) >= layout
+                ? Optional.empty()
+                : log.status().firstVoterUnableToRead(layout);
+    }
+}

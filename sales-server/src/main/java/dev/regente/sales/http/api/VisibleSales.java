@@ -1,0 +1,58 @@
+package dev.regente.sales.http.api;
+
+import dev.regente.sales.database.SaleFilter;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cents;
+import dev.regente.sales.domain.Cpf;
+import dev.regente.sales.domain.Period;
+import dev.regente.sales.domain.Sale;
+import dev.regente.sales.file.RecordedSales;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.table.Limits;
+import dev.regente.sales.table.UnusableFile;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** The recorded sales that a user may see: sellers see their own, managers all. */
+record VisibleSales(SalesView view, Caller caller, Limits limits) implements RecordedSales<UnusableFile> {
+    private static final int PAGE = 500;
+
+    @Override
+    public boolean hasSale(String id) {
+        return view.sale(id).isPresent();
+    }
+
+    @Override
+    public Optional<String> importedFile(UUID id) {
+        return view.imported(id.toString())
+                .map(found -> caller.isManager() || found.by().equals(caller.cpf()) ? found.file() : "");
+    }
+
+    @Override
+    public void forEach(String store, LocalDate from, LocalDate to, Consumer<Recorded> each) throws UnusableFile {
+        Optional<Cpf> seller = caller.isManager() ? Optional.empty() : Optional.of(caller.cpf());
+        SaleFilter filter = new SaleFilter(
+                new Period(from, to), seller, Optional.of(store), Optional.empty(), Optional.empty(), Optional.empty());
+        List<SalesView.ListedSale> page = view.list(filter, PAGE);
+        while (!page.isEmpty()) {
+            limits.checkTime();
+            page.forEach(listed -> each.accept(recorded(listed.sale())));
+            page = page.size() < PAGE ? List.of() : view.list(filter.after(page.get(PAGE - 1)), PAGE);
+        }
+    }
+
+    private static Recorded recorded(Sale sale) {
+        return new Recorded(
+                sale.id(),
+                sale.date().toString(),
+                sale.store(),
+                sale.seller().digits(),
+                Cents.format(sale.cents()),
+                sale.voided().isPresent(),
+                !sale.details().payment().isEmpty()
+                        || !sale.details().customer().isEmpty());
+    }
+}

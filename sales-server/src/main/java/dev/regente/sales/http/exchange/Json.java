@@ -1,0 +1,127 @@
+package dev.regente.sales.http.exchange;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Cents;
+import dev.regente.sales.domain.Chain;
+import dev.regente.sales.domain.Period;
+import dev.regente.sales.domain.Sale;
+import dev.regente.sales.domain.SalesState;
+import dev.regente.sales.domain.Store;
+import dev.regente.sales.domain.User;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Converts values to the JSON of the responses. */
+public final class Json {
+    public static final String TYPE = "application/json";
+
+    private Json() {}
+
+    public static byte[] bytes(ObjectNode body) {
+        try {
+            return JsonBody.JSON.writeValueAsBytes(body);
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("cannot write this JSON tree", e);
+        }
+    }
+
+    public static ObjectNode object() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+
+    public static <T> ObjectNode list(String name, List<T> items, Function<T, ObjectNode> each) {
+        ObjectNode answer = object();
+        ArrayNode array = answer.putArray(name);
+        items.forEach(item -> array.add(each.apply(item)));
+        return answer;
+    }
+
+    public static ObjectNode user(User user) {
+        ObjectNode answer = object().put("cpf", user.cpf().digits())
+                .put("name", user.name())
+                .put("birthYear", user.birthYear())
+                .put("role", user.role().word());
+        return user.isClosed() ? answer.put("closed", true) : answer;
+    }
+
+    public static ObjectNode chain(Chain chain) {
+        return object().put("id", chain.id()).put("name", chain.name());
+    }
+
+    public static ObjectNode store(Store store) {
+        return object().put("id", store.id())
+                .put("name", store.name())
+                .put("cnpj", store.cnpj())
+                .put("chain", store.chain());
+    }
+
+    public static ObjectNode sale(Sale sale) {
+        ObjectNode answer = object().put("id", sale.id())
+                .put("seller", sale.seller().digits())
+                .put("store", sale.store())
+                .put("amount", Cents.format(sale.cents()))
+                .put("date", sale.date().toString());
+        voided(answer, sale.voided());
+        putIfNotEmpty(answer, "product", sale.product());
+        putIfNotEmpty(answer, "note", sale.note());
+        putIfNotEmpty(answer, "original", sale.details().original());
+        putIfNotEmpty(answer, "payment", sale.details().payment());
+        putIfNotEmpty(answer, "customer", sale.details().customer());
+        return answer;
+    }
+
+    private static void putIfNotEmpty(ObjectNode answer, String field, String text) {
+        if (!text.isEmpty()) {
+            answer.put(field, text);
+        }
+    }
+
+    /** Adds whether something is voided, and if so by whom, why and when. */
+    public static ObjectNode voided(ObjectNode answer, Optional<Sale.Voiding> voided) {
+        answer.put("voided", voided.isPresent());
+        voided.ifPresent(v -> answer.putObject("void")
+                .put("by", v.by().digits())
+                .put("reason", v.reason())
+                .put("at", time(v.atMillis())));
+        return answer;
+    }
+
+    public static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+
+    public static ObjectNode total(ObjectNode answer, SalesView.Total total) {
+        return answer.put("count", total.count()).put("total", Cents.format(total.cents()));
+    }
+
+    /** Adds the period, the number of sales and their sum; an open end is null. */
+    public static ObjectNode total(ObjectNode answer, Period period, SalesView.Total total) {
+        answer.put("from", nullIfOpen(Period.ALWAYS.from(), period.from()))
+                .put("to", nullIfOpen(Period.ALWAYS.to(), period.to()));
+        return total(answer, total).put("empty", total.count() == 0);
+    }
+
+    private static String nullIfOpen(LocalDate open, LocalDate date) {
+        return date.equals(open) ? null : date.toString();
+    }
+
+    public static ObjectNode ranked(SalesView.RankingRow ranked) {
+        return total(object().put("id", ranked.id()).put("name", ranked.name()), ranked.total());
+    }
+
+    public static ObjectNode audit(SalesState.Audit line) {
+        return object().put("entry", line.index())
+                .put("what", line.what())
+                .put("subject", line.subject())
+                .put("by", line.by())
+                .put("reason", line.reason())
+                .put("at", line.atMillis() == 0 ? null : time(line.atMillis()));
+    }
+}

@@ -1,0 +1,161 @@
+package dev.regente.sales.http.exchange;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/** Parses the JSON object of a request. Every error names the field. */
+public record JsonBody(JsonNode object) {
+    private static final int MAX_DEPTH = 8;
+    private static final int MAX_DIGITS = 40;
+
+    public static final ObjectMapper JSON = JsonMapper.builder()
+            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .build();
+
+    static {
+        JSON.getFactory()
+                .setStreamReadConstraints(StreamReadConstraints.builder()
+                        .maxNestingDepth(MAX_DEPTH)
+                        // Each field has its own limit, with its own message.
+                        .maxStringLength((int) Exchange.MAX_BODY_BYTES)
+                        .maxNumberLength(MAX_DIGITS)
+                        .build());
+    }
+
+    /**
+     * Parses the request's body.
+     *
+     * @param fields the allowed fields: an unknown one is an error, so that a mistyped name is not ignored
+     */
+    public static JsonBody of(Exchange exchange, String... fields) {
+        return of(parse(exchange.body()), fields);
+    }
+
+    /** Parses JSON of limited depth. */
+    public static JsonNode parse(byte[] bytes) {
+        try {
+            return JSON.readTree(bytes);
+        } catch (StreamConstraintsException e) {
+            throw badRequest(
+                    "json-limit",
+                    "the body goes past a limit: a number has at most " + MAX_DIGITS
+                            + " digits, and objects and lists lie at most " + MAX_DEPTH + " deep in each other");
+        } catch (JsonProcessingException e) {
+            throw badRequest("bad-json", "the body is not valid JSON: " + location(e));
+        } catch (java.io.IOException e) {
+            throw badRequest("bad-json", "the body could not be read");
+        }
+    }
+
+    private static JsonBody of(JsonNode tree, String... fields) {
+        if (tree == null || !tree.isObject()) {
+            throw badRequest(
+                    "bad-json", "the body must be one JSON object with the fields " + String.join(", ", fields));
+        }
+        List<String> known = List.of(fields);
+        for (Iterator<String> names = tree.fieldNames(); names.hasNext(); ) {
+            String name = names.next();
+            if (!known.contains(name)) {
+                throw badRequest(
+                        "unknown-field", "there is no field of this name; the fields are " + String.join(", ", known));
+            }
+        }
+        return new JsonBody(tree);
+    }
+
+    /** Returns a required text. */
+    public String text(String field) {
+        return optionalText(field).orElseThrow(() -> badRequest("missing-field", "the field " + field + " is missing"));
+    }
+
+    /** Returns an optional text, which may be missing or null. */
+    public Optional<String> optionalText(String field) {
+        JsonNode value = object.get(field);
+        if (value == null || value.isNull()) {
+            return Optional.empty();
+        }
+        if (!value.isTextual()) {
+            throw badRequest("wrong-type", "the field " + field + " must be a text in quotation marks");
+        }
+        String text = value.textValue();
+        if (hasUnpairedSurrogate(text)) {
+            throw badRequest(
+                    "half-a-character",
+                    "the field " + field + " has half of a character, such as \\ud83d without what belongs after it");
+        }
+        return Optional.of(text);
+    }
+
+    /** JSON can contain half of a surrogate pair, which would be stored and hashed as a question mark. */
+    private static boolean hasUnpairedSurrogate(String text) {
+        return text.codePoints().anyMatch(codePoint -> Character.getType(codePoint) == Character.SURROGATE);
+    }
+
+    /** Returns the field {@code id}, to identify this object in an error message; empty if it is not a short string. */
+    public String idOrEmpty() {
+        JsonNode value = object.get("id");
+        return value == null || !value.isTextual() || value.textValue().length() > 100 ? "" : value.textValue();
+    }
+
+    /** Returns an optional boolean; false if it is missing. */
+    public boolean flag(String field) {
+        JsonNode value = object.get(field);
+        if (value != null && !value.isNull() && !value.isBoolean()) {
+            throw badRequest("wrong-type", "the field " + field + " must be true or false, without quotation marks");
+        }
+        return value != null && value.booleanValue();
+    }
+
+    /** Returns a required whole number. */
+    public long number(String field) {
+        JsonNode value = object.get(field);
+        if (value == null || value.isNull()) {
+            throw badRequest("missing-field", "the field " + field + " is missing");
+        }
+        if (!value.isIntegralNumber() || !value.canConvertToLong()) {
+            throw badRequest("wrong-type", "the field " + field + " must be a whole number, without quotation marks");
+        }
+        return value.longValue();
+    }
+
+    /**
+     * Returns a required list of 1 to {@code max} objects.
+     *
+     * @param fields the allowed fields of each object
+     */
+    public List<JsonBody> list(String field, int max, String... fields) {
+        JsonNode value = object.get(field);
+        if (value == null || !value.isArray()) {
+            throw badRequest("missing-field", "the field " + field + " must be a list of objects");
+        }
+        if (value.isEmpty() || value.size() > max) {
+            throw badRequest("bad-" + field, "the list " + field + " has 1 to " + max + " objects");
+        }
+        List<JsonBody> bodies = new ArrayList<>();
+        value.forEach(item -> bodies.add(of(item, fields)));
+        return bodies;
+    }
+
+    /** Returns the position of the error, without quoting the body, which may contain a password. */
+    private static String location(JsonProcessingException e) {
+        return e.getLocation() == null
+                ? "it ends too early"
+                : "line " + e.getLocation().getLineNr() + ", column "
+                        + e.getLocation().getColumnNr();
+    }
+
+    private static Problem badRequest(String reason, String detail) {
+        return Problem.of(400, reason, detail);
+    }
+}

@@ -1,0 +1,90 @@
+package dev.regente.sales.http.exchange;
+
+import dev.regente.sales.domain.InputValidation;
+import dev.regente.sales.domain.Period;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.jetty.util.Fields;
+
+/**
+ * The query parameters of a request. Unknown parameters are errors, because ignoring a mistyped filter would return a
+ * plausible but wrong total.
+ */
+public record QueryParameters(Fields given) {
+    /** Parameters that every route accepts, because they only choose the node that answers. */
+    private static final List<String> ROUTING = List.of("forward", "stale");
+
+    /**
+     * Checks the query parameters of a request.
+     *
+     * @param names the allowed parameters, each at most once
+     */
+    public static QueryParameters of(Exchange exchange, String... names) {
+        List<String> known = List.of(names);
+        for (Fields.Field field : exchange.query()) {
+            if (!known.contains(field.getName()) && !ROUTING.contains(field.getName())) {
+                throw Problem.of(
+                        400,
+                        "unknown-parameter",
+                        "this question has no parameter of this name; it has " + String.join(", ", known));
+            }
+            if (field.getValues().size() > 1) {
+                throw Problem.of(400, "repeated-parameter", "a parameter is given twice; give each once");
+            }
+        }
+        return new QueryParameters(exchange.query());
+    }
+
+    /** Returns a required parameter. */
+    public String text(String name) {
+        return optional(name)
+                .filter(value -> !value.isBlank())
+                .orElseThrow(() -> Problem.of(400, "missing-parameter", "the parameter " + name + " is missing"));
+    }
+
+    /** Returns an optional parameter. */
+    public Optional<String> optional(String name) {
+        return Optional.ofNullable(given.getValue(name));
+    }
+
+    /** Parses an optional parameter with two allowed values. Returns true for the first and false for the second. */
+    public Optional<Boolean> either(String name, String first, String second) {
+        return optional(name).map(value -> {
+            if (!value.equals(first) && !value.equals(second)) {
+                throw Problem.of(400, "bad-" + name, "the parameter " + name + " is " + first + " or " + second);
+            }
+            return value.equals(first);
+        });
+    }
+
+    /** Returns an optional id of a store or chain. */
+    public Optional<String> id(String name) {
+        return optional(name).map(id -> InputValidation.id(name, id));
+    }
+
+    /** Returns an optional whole number between two bounds, both included; {@code defaultValue} if it is missing. */
+    public long number(String name, long min, long max, long defaultValue) {
+        Optional<String> text = optional(name);
+        if (text.isEmpty()) {
+            return defaultValue;
+        }
+        String bounds = max == Long.MAX_VALUE ? min + " or more" : min + " to " + max;
+        Problem refusal = Problem.of(400, "bad-" + name, "the parameter " + name + " is a whole number, " + bounds);
+        try {
+            long number = Long.parseLong(text.get());
+            if (number < min || number > max) {
+                throw refusal;
+            }
+            return number;
+        } catch (NumberFormatException e) {
+            throw refusal;
+        }
+    }
+
+    /** Returns the days from {@code from} to {@code to}, both included; each may be missing. */
+    public Period period() {
+        return new Period(
+                optional("from").map(from -> InputValidation.date("from", from)).orElse(Period.ALWAYS.from()),
+                optional("to").map(to -> InputValidation.date("to", to)).orElse(Period.ALWAYS.to()));
+    }
+}

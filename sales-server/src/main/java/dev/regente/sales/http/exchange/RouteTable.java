@@ -1,0 +1,137 @@
+package dev.regente.sales.http.exchange;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.eclipse.jetty.http.pathmap.MatchedResource;
+import org.eclipse.jetty.http.pathmap.PathMappings;
+import org.eclipse.jetty.http.pathmap.ServletPathSpec;
+import org.eclipse.jetty.http.pathmap.UriTemplatePathSpec;
+import org.eclipse.jetty.util.URIUtil;
+
+/** The routing table, which maps a method and path to a route. Routes for {@code GET} also answer {@code HEAD}. */
+public final class RouteTable {
+    /** The pattern for requests without a route. */
+    static final String NONE = "none";
+
+    private final PathMappings<Map<String, Endpoint>> byPath = new PathMappings<>();
+
+    /** Answers a request. An exception, thrown or in the stage, becomes problem details. */
+    public interface Route {
+        CompletionStage<?> answer(Exchange exchange);
+    }
+
+    /** A route that has sent its response when it returns. */
+    public interface QuickRoute {
+        void answer(Exchange exchange);
+    }
+
+    /**
+     * A route and how to run it.
+     *
+     * @param quick whether the route never blocks, and so runs on the thread that reads requests
+     * @param maxBytes the maximum size of the request body
+     */
+    public record Endpoint(Route route, boolean quick, long maxBytes) {
+        Endpoint(Route route, boolean quick) {
+            this(route, quick, Exchange.MAX_BODY_BYTES);
+        }
+
+        static Endpoint of(QuickRoute route) {
+            CompletionStage<Void> done = CompletableFuture.completedFuture(null);
+            return new Endpoint(
+                    exchange -> {
+                        route.answer(exchange);
+                        return done;
+                    },
+                    true);
+        }
+    }
+
+    /**
+     * The route that matches a request.
+     *
+     * @param pattern the path with placeholders; there are finitely many, so it can label metrics
+     * @param parameters the values of the placeholders
+     */
+    public record Match(String pattern, Map<String, String> parameters, Endpoint endpoint) {
+
+        private static Match refusal(QuickRoute refusal) {
+            return new Match(NONE, Map.of(), Endpoint.of(refusal));
+        }
+    }
+
+    public RouteTable get(String path, Route route) {
+        return add("GET", path, new Endpoint(route, false));
+    }
+
+    public RouteTable post(String path, Route route) {
+        return add("POST", path, new Endpoint(route, false));
+    }
+
+    /** Adds a {@code POST} route for a file of up to {@code maxBytes}, which only clients with a session may send. */
+    public RouteTable postFile(String path, long maxBytes, Route route) {
+        return add("POST", path, new Endpoint(route, false, maxBytes));
+    }
+
+    public RouteTable delete(String path, Route route) {
+        return add("DELETE", path, new Endpoint(route, false));
+    }
+
+    /** Adds a route that never blocks. It is answered even if all workers are busy. */
+    public RouteTable getQuick(String path, QuickRoute route) {
+        return add("GET", path, Endpoint.of(route));
+    }
+
+    /** Adds a {@code POST} route that never blocks, as {@link #getQuick} does for {@code GET}. */
+    public RouteTable postQuick(String path, Route route) {
+        return add("POST", path, new Endpoint(route, true));
+    }
+
+    private RouteTable add(String method, String path, Endpoint endpoint) {
+        var spec =
+                path.contains("{") ? new UriTemplatePathSpec(path) : new ServletPathSpec(path.equals("/") ? "" : path);
+        Map<String, Endpoint> methods = byPath.get(spec);
+        if (methods == null) {
+            methods = new TreeMap<>();
+            byPath.put(spec, methods);
+        }
+        methods.put(method, endpoint);
+        return this;
+    }
+
+    public static Problem notFound() {
+        return Problem.of(404, "no-such-route", "there is nothing at this address; see /api/cluster");
+    }
+
+    /** Returns the route for a request; without one, a route that answers 404 or 405. */
+    public Match find(String method, String requestPath) {
+        // A trailing slash is ignored.
+        String path = requestPath.length() > 1 && requestPath.endsWith("/")
+                ? requestPath.substring(0, requestPath.length() - 1)
+                : requestPath;
+        MatchedResource<Map<String, Endpoint>> found = byPath.getMatched(path);
+        if (found == null) {
+            return Match.refusal(exchange -> {
+                throw notFound();
+            });
+        }
+        Map<String, Endpoint> methods = found.getResource();
+        Endpoint endpoint = methods.get(method.equals("HEAD") ? "GET" : method);
+        if (endpoint == null) {
+            return Match.refusal(exchange -> {
+                List<String> names = List.copyOf(methods.keySet());
+                exchange.header("Allow", String.join(", ", names) + (names.contains("GET") ? ", HEAD" : ""));
+                throw Problem.of(405, "wrong-method", "this address does not take this method");
+            });
+        }
+        if (found.getPathSpec() instanceof UriTemplatePathSpec template) {
+            Map<String, String> parameters = new TreeMap<>(template.getPathParams(path));
+            parameters.replaceAll((name, value) -> URIUtil.decodePath(value));
+            return new Match(template.getDeclaration(), parameters, endpoint);
+        }
+        return new Match(path, Map.of(), endpoint);
+    }
+}

@@ -1,0 +1,32 @@
+package dev.regente.sales.http.monitoring;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A client's position in the event stream: the last sale and the last void that it received. Both numbers are the same
+ * on every node. A sale that the client has not received yet cannot have been voided at or before {@code entry}.
+ *
+ * @param sale the number of the last sale sent
+ * @param entry the log entry up to which voids were sent; {@link #UNKNOWN} if the id does not contain it
+ */
+public record EventId(long sale, long entry) {
+    static final long UNKNOWN = -1;
+
+    private static final Pattern FORM = Pattern.compile("([0-9]{1,18})(?:-([0-9]{1,18}))?");
+
+    /** Parses the id of an event; empty if the text is not valid. */
+    static Optional<EventId> parse(String id) {
+        Matcher form = FORM.matcher(id);
+        return form.matches()
+                ? Optional.of(new EventId(
+                        Long.parseLong(form.group(1)), form.group(2) == null ? UNKNOWN : Long.parseLong(form.group(2))))
+                : Optional.empty();
+    }
+
+    @Override
+    public String toString() {
+        return entry == UNKNOWN ? Long.toString(sale) : sale + "-" + entry;
+    }
+}

@@ -1,0 +1,259 @@
+package dev.regente.sales.http.monitoring;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.election.kernel.Value;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.database.SalesView;
+import dev.regente.sales.domain.Sale;
+import dev.regente.sales.http.api.SalesGateway;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.DemoControls;
+import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.Threads;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * {@code GET /api/events}: server-sent events. All clients receive events of the cluster and the election; a manager's
+ * session also receives sales when they are recorded or voided. The id of an event is an {@link EventId}, which is the
+ * same on every node: a client that reconnects to any node with {@code Last-Event-ID} receives what it missed.
+ *
+ * <p>One thread polls for new events every 100 ms while there are clients, and never blocks on a client. A client that
+ * reads too slowly is disconnected and may reconnect.
+ */
+public final class EventRoutes implements AutoCloseable {
+    private static final QueuedLog LOG = QueuedLog.of(EventRoutes.class);
+    private static final int MAX_LISTENERS = 64;
+    private static final long TICK_MILLIS = 100;
+    /** How long to wait for a new session to reach this follower: several times the usual replication delay. */
+    private static final long SESSION_WAIT_NANOS = 500_000_000;
+
+    /** The ticks between two heartbeat comments, which let both ends detect a dead connection. */
+    private static final long HEARTBEAT_TICKS = 50;
+
+    /** Ticks between two cluster events if only the replication lag has changed. */
+    private static final long LAG_TICKS = 10;
+
+    private static final int SALES_PER_TICK = 200;
+
+    /** The maximum number of missed sales to replay. A client that missed more receives only their count. */
+    private static final long MAX_REPLAYED = 5_000;
+
+    private final RouteContext services;
+    private final SalesGateway api;
+    private final List<EventSubscriber> listeners = new CopyOnWriteArrayList<>();
+    private final Semaphore slots = new Semaphore(MAX_LISTENERS);
+    private final ScheduledExecutorService thread =
+            Executors.newSingleThreadScheduledExecutor(Threads.daemonFactory("events"));
+    private long ticks;
+    private String lastLeadership = "";
+
+    @SuppressWarnings("FutureReturnValueIgnored") // a daemon thread, and tick logs its errors
+    public EventRoutes(RouteContext services, SalesGateway api) {
+        this.services = services;
+        this.api = api;
+        thread.scheduleWithFixedDelay(Threads.guarded(this::tick), TICK_MILLIS, TICK_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    public CompletionStage<?> listen(Exchange exchange) {
+        if (!slots.tryAcquire()) {
+            throw Problem.retryLater(
+                    429, "too-many-listeners", 5, "this node has reached its limit of listeners; try another node");
+        }
+        CompletionStage<Void> end;
+        try {
+            EventId from = lastEventId(exchange);
+            end = managerSession(exchange, System.nanoTime() + SESSION_WAIT_NANOS)
+                    .thenCompose(manager -> openStream(exchange, manager, from));
+        } catch (RuntimeException e) {
+            slots.release();
+            throw e;
+        }
+        return end.whenComplete((nothing, failure) -> slots.release());
+    }
+
+    /**
+     * Returns the session, if it is a manager's; empty for a request without a session. A follower may not have
+     * received a new session yet, so this retries until {@code endNanos}.
+     */
+    private CompletableFuture<Optional<Value.Bytes>> managerSession(Exchange exchange, long endNanos) {
+        if (exchange.header("Authorization") == null) {
+            return CompletableFuture.completedFuture(Optional.empty());
+        }
+        Value.Bytes session = exchange.session();
+        Optional<SalesData.Login> login = services.database().login(session);
+        if (login.isEmpty() && !services.log().serving() && System.nanoTime() - endNanos < 0) {
+            return CompletableFuture.runAsync(
+                            () -> {}, CompletableFuture.delayedExecutor(TICK_MILLIS, TimeUnit.MILLISECONDS))
+                    .thenCompose(later -> managerSession(exchange, endNanos));
+        }
+        if (!api.caller(session, login).isManager()) {
+            throw Problem.of(403, "not-a-manager", "only a manager watches the sales; leave the session out");
+        }
+        return CompletableFuture.completedFuture(Optional.of(session));
+    }
+
+    @SuppressWarnings("FutureReturnValueIgnored") // removing a listener cannot fail
+    private CompletionStage<Void> openStream(Exchange exchange, Optional<Value.Bytes> manager, EventId from) {
+        // This header disables buffering in proxies.
+        exchange.header("X-Accel-Buffering", "no").begin(200, "text/event-stream; charset=utf-8");
+        if (exchange.isHead()) {
+            return exchange.write(true, new byte[0]);
+        }
+        EventSubscriber listener = new EventSubscriber(exchange, manager, from);
+        listener.done().thenRun(() -> listeners.remove(listener));
+        listener.send("retry: 1000\n\n");
+        // Send an id at once, so that a client that reconnects before the first sale does not miss that sale.
+        listener.send("id: " + from + "\n"
+                + event("cluster", NodeRoutes.describe(services.log().status())));
+        sendElectionEvents(listener, 20);
+        listeners.add(listener);
+        if (listener.done().isDone()) {
+            listeners.remove(listener);
+        }
+        return listener.done();
+    }
+
+    /** Returns the position from which the client continues; by default the end of the log. */
+    private EventId lastEventId(Exchange exchange) {
+        String id = exchange.header("Last-Event-ID");
+        String given = id != null ? id : exchange.queryParam("after");
+        if (given == null || given.isBlank()) {
+            return services.database().read(view -> new EventId(view.lastSeq(), view.applied()));
+        }
+        return EventId.parse(given.strip())
+                .orElseThrow(() -> Problem.of(
+                        400,
+                        "bad-after",
+                        "Last-Event-ID, or the parameter after, is the id of an event of this stream, such as 12-34"));
+    }
+
+    private void tick() {
+        try {
+            if (!listeners.isEmpty()) {
+                // A paused node sends nothing.
+                services.demo().ifPresent(DemoControls::awaitResume);
+                sendUpdates();
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("cannot tell the listeners what happens: {}", e.getMessage());
+        }
+    }
+
+    private void sendUpdates() {
+        ticks++;
+        ClusterStatus status = services.log().status();
+        String leadership = status.leader() + " " + status.term() + " " + status.serving();
+        boolean changed = !leadership.equals(lastLeadership);
+        lastLeadership = leadership;
+        String cluster = changed || ticks % LAG_TICKS == 0 ? event("cluster", NodeRoutes.describe(status)) : "";
+        for (EventSubscriber listener : listeners) {
+            if (ticks % HEARTBEAT_TICKS == 0) {
+                listener.send(": heartbeat\n\n");
+            }
+            if (!cluster.isEmpty()) {
+                listener.send(cluster);
+            }
+            sendElectionEvents(listener, 50);
+            if (listener.managerSession.isPresent() && !isValid(listener.managerSession.get())) {
+                // When the client reconnects, it gets an error that explains that its session has ended.
+                listener.close();
+            } else if (listener.managerSession.isPresent() && listener.hasRoom()) {
+                sendSales(listener);
+            }
+        }
+    }
+
+    private void sendElectionEvents(EventSubscriber listener, int limit) {
+        for (RecentEvents.Line line : services.recentEvents().after(listener.lastElectionEvent, limit)) {
+            listener.send(event("election", NodeRoutes.eventJson(line)));
+            listener.lastElectionEvent = line.number();
+        }
+    }
+
+    /** Returns whether the session is still valid. A stream must end when its session does. */
+    private boolean isValid(Value.Bytes session) {
+        return services.sessionUser(session).isPresent();
+    }
+
+    /** The sales and voids that a client has not received, read from one snapshot. */
+    private record SalesUpdate(
+            long missed, List<SalesView.ListedSale> sales, List<SalesView.Voided> voids, EventId end) {}
+
+    private void sendSales(EventSubscriber listener) {
+        EventId position = listener.position;
+        SalesUpdate update = services.database().read(view -> readUpdate(view, position));
+        if (update.missed() > 0) {
+            listener.send("id: " + update.end() + "\n"
+                    + event("skipped", Json.object().put("sales", update.missed())));
+        }
+        for (SalesView.ListedSale listed : update.sales()) {
+            // If the void follows as a separate event, send the sale as it was first recorded.
+            Sale sale = position.entry() == EventId.UNKNOWN
+                    ? listed.sale()
+                    : listed.sale().notVoided();
+            sendSale(listener, new EventId(listed.seq(), position.entry()), sale);
+        }
+        for (SalesView.Voided voided : update.voids()) {
+            sendSale(listener, new EventId(update.end().sale(), voided.entry()), voided.sale());
+        }
+        listener.position = update.end();
+    }
+
+    private static void sendSale(EventSubscriber listener, EventId position, Sale sale) {
+        listener.send("id: " + position + "\n" + event("sale", Json.sale(sale)));
+    }
+
+    private static SalesUpdate readUpdate(SalesView view, EventId position) {
+        long last = view.lastSeq();
+        long missed = last - position.sale();
+        if (missed > MAX_REPLAYED) {
+            return new SalesUpdate(missed, List.of(), List.of(), new EventId(last, position.entry()));
+        }
+        List<SalesView.ListedSale> sales = missed > 0 ? view.recordedAfter(position.sale(), SALES_PER_TICK) : List.of();
+        if (sales.size() == SALES_PER_TICK) {
+            // Hold back the voids until all earlier sales have been sent.
+            return new SalesUpdate(
+                    0,
+                    sales,
+                    List.of(),
+                    new EventId(sales.get(SALES_PER_TICK - 1).seq(), position.entry()));
+        }
+        long applied = view.applied();
+        List<SalesView.Voided> voids = position.entry() == EventId.UNKNOWN || position.entry() >= applied
+                ? List.of()
+                : view.voidedAfter(position.entry(), SALES_PER_TICK);
+        return new SalesUpdate(
+                0,
+                sales,
+                voids,
+                new EventId(
+                        Math.max(last, position.sale()),
+                        voids.size() == SALES_PER_TICK
+                                ? voids.get(SALES_PER_TICK - 1).entry()
+                                : Math.max(applied, position.entry())));
+    }
+
+    /** Formats an event. The JSON is written without line breaks, so one data line is enough. */
+    private static String event(String name, ObjectNode data) {
+        return "event: " + name + "\ndata: " + data + "\n\n";
+    }
+
+    @Override
+    public void close() {
+        thread.shutdownNow();
+        listeners.forEach(EventSubscriber::close);
+    }
+}

@@ -1,0 +1,82 @@
+package dev.regente.sales.http.monitoring;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.node.RecentEvents;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** One client of the event stream. Writes asynchronously from a bounded queue. Thread-safe. */
+public final class EventSubscriber {
+    private static final int MAX_QUEUED_BYTES = 256 * 1024;
+
+    private final Exchange exchange;
+    private final CompletableFuture<Void> done = new CompletableFuture<>();
+    private final ByteArrayOutputStream queue = new ByteArrayOutputStream();
+    private boolean writing;
+
+    /** The session, if the client is a manager and so also receives sales. */
+    final Optional<Value.Bytes> managerSession;
+    /** The last sale and void sent. */
+    volatile EventId position;
+    /** The number of the last election event sent; see {@link RecentEvents}. */
+    volatile long lastElectionEvent;
+
+    public EventSubscriber(Exchange exchange, Optional<Value.Bytes> managerSession, EventId position) {
+        this.exchange = exchange;
+        this.managerSession = managerSession;
+        this.position = position;
+    }
+
+    public CompletableFuture<Void> done() {
+        return done;
+    }
+
+    /** Returns whether the queue is less than half full. */
+    synchronized boolean hasRoom() {
+        return queue.size() < MAX_QUEUED_BYTES / 2;
+    }
+
+    /** Queues a text. If the queue is full, closes the stream instead. */
+    public synchronized void send(String text) {
+        if (queue.size() >= MAX_QUEUED_BYTES) {
+            close();
+        } else if (!done.isDone()) {
+            queue.writeBytes(text.getBytes(StandardCharsets.UTF_8));
+            write();
+        }
+    }
+
+    /** Writes the queue, unless a write is in progress: its completion then writes the rest. */
+    private synchronized void write() {
+        boolean last = done.isDone();
+        if (writing || (queue.size() == 0 && !last)) {
+            return;
+        }
+        writing = true;
+        byte[] part = queue.toByteArray();
+        queue.reset();
+        exchange.write(last, part).whenComplete((any, failure) -> {
+            if (last) {
+                return;
+            }
+            synchronized (this) {
+                writing = false;
+            }
+            if (failure == null) {
+                write();
+            } else {
+                close();
+            }
+        });
+    }
+
+    /** Ends the stream. The client may reconnect. */
+    public void close() {
+        if (done.complete(null)) {
+            write();
+        }
+    }
+}

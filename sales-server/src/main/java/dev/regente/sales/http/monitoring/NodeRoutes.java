@@ -1,0 +1,196 @@
+package dev.regente.sales.http.monitoring;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.node.HttpsCertificate;
+import dev.regente.sales.http.node.Metrics;
+import dev.regente.sales.http.node.NodeHealth;
+import dev.regente.sales.http.node.RecentEvents;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.pages.PageRoutes;
+import dev.regente.sales.http.routing.CoordinatorRouter;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.SalesLog;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Routes that any node answers about itself and the cluster, without a login. */
+public final class NodeRoutes {
+    private static final int EXPLANATIONS = 50;
+
+    private final SalesLog log;
+    private final RecentEvents recentEvents;
+    private final Metrics metrics;
+    private final NodeHealth health;
+    private final Optional<HttpsCertificate> certificate;
+    private volatile Description description =
+            new Description(List.of(), PageRoutes.resource(NodeRoutes.class, "/dev/regente/sales/http/openapi.json"));
+    private volatile boolean started;
+
+    /** The OpenAPI document with a list of servers. */
+    @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
+    private record Description(List<String> servers, byte[] json) {
+        Description with(List<String> urls) {
+            try {
+                ObjectNode document = (ObjectNode) new ObjectMapper().readTree(json);
+                ArrayNode list = document.putArray("servers");
+                urls.forEach(url -> list.addObject().put("url", url));
+                return new Description(urls, Json.bytes(document));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    /** Creates the routes. {@code certificate} is the HTTPS certificate, if there is one. */
+    public NodeRoutes(
+            RouteContext services, Metrics metrics, NodeHealth health, Optional<HttpsCertificate> certificate) {
+        this.log = services.log();
+        this.recentEvents = services.recentEvents();
+        this.metrics = metrics;
+        this.health = health;
+        this.certificate = certificate;
+    }
+
+    public void markStarted() {
+        started = true;
+    }
+
+    public void cluster(Exchange exchange) {
+        ObjectNode answer = describe(log.status());
+        answer.put("noVote", health.nonVotingReason().orElse(null));
+        answer.put(
+                "certificateEnd",
+                Stream.concat(
+                                health.nodeCertificateExpiry().stream(),
+                                certificate.map(HttpsCertificate::validUntil).stream())
+                        .min(Comparator.naturalOrder())
+                        .map(Instant::toString)
+                        .orElse(null));
+        ArrayNode explanations = answer.putArray("explanations");
+        recentEvents.after(0, EXPLANATIONS).forEach(line -> explanations.add(eventJson(line)));
+        exchange.answer(200, answer);
+    }
+
+    static ObjectNode describe(ClusterStatus status) {
+        ObjectNode answer = Json.object().put("self", status.self().number());
+        status.leader()
+                .ifPresentOrElse(leader -> answer.put("leader", leader.number()), () -> answer.putNull("leader"));
+        answer.put("term", status.term()).put("token", status.token()).put("serving", status.serving());
+        status.ageMillis().ifPresentOrElse(age -> answer.put("ageMillis", age), () -> answer.putNull("ageMillis"));
+        answer.put("trouble", status.trouble().orElse(null));
+        answer.put("clocks", status.clocks().problem().orElse(null));
+        long end = status.highestIndex();
+        ArrayNode nodes = answer.putArray("nodes");
+        for (ClusterStatus.Node node : status.nodes()) {
+            ObjectNode one = nodes.addObject()
+                    .put("id", node.id().number())
+                    .put("address", node.address())
+                    .put("role", node.role());
+            node.lastIndex().ifPresentOrElse(index -> one.put("lastIndex", index), () -> one.putNull("lastIndex"));
+            // Without a coordinator the lag is unknown, because a node that is down may have a longer log.
+            boolean known = node.lastIndex().isPresent() && status.leader().isPresent();
+            one.put("lag", known ? (Long) Math.max(0, end - node.lastIndex().getAsLong()) : null);
+            one.put("http", node.http().map(CoordinatorRouter::baseUrl).orElse(null));
+            Duration clock = status.clocks().offsets().get(node.id());
+            one.put("clockOffsetMillis", clock == null ? null : clock.toMillis());
+        }
+        return answer;
+    }
+
+    static ObjectNode eventJson(RecentEvents.Line line) {
+        ObjectNode one = Json.object()
+                .put("number", line.number())
+                .put("at", line.at().toString())
+                .put("kind", line.kind());
+        if (line.node() > 0) {
+            one.put("node", line.node());
+        }
+        if (line.term() > 0) {
+            one.put("term", line.term());
+        }
+        return one.put("text", line.text());
+    }
+
+    /** {@code GET /api/openapi.json}: the API of this server, with the addresses of all nodes, this one first. */
+    public void openApi(Exchange exchange) {
+        ClusterStatus status = log.status();
+        List<String> urls = status.nodes().stream()
+                .sorted(Comparator.comparing(node -> !node.id().equals(status.self())))
+                .flatMap(node -> node.http().stream())
+                .map(CoordinatorRouter::baseUrl)
+                .distinct()
+                .toList();
+        Description known = description;
+        if (!urls.isEmpty() && !urls.equals(known.servers())) {
+            known = known.with(urls);
+            description = known;
+        }
+        exchange.answer(200, Json.TYPE, known.json());
+    }
+
+    public void live(Exchange exchange) {
+        Optional<String> trouble = health.failure();
+        if (trouble.isPresent()) {
+            exchange.answer(503, Json.object().put("live", false).put("detail", trouble.get()));
+        } else {
+            exchange.answer(200, Json.object().put("live", true));
+        }
+    }
+
+    /**
+     * {@code GET /health/ready}. A node is ready if it has started, serves or knows the coordinator, and counts towards
+     * a majority. A rolling update may then stop the next node.
+     */
+    public void ready(Exchange exchange) {
+        ClusterStatus status = log.status();
+        String detail = health.failure().orElse("");
+        if (detail.isEmpty() && !started) {
+            detail = "the node is still starting";
+        }
+        if (detail.isEmpty()) {
+            detail = status.trouble().orElse("");
+        }
+        if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
+            detail = "no coordinator is known"
+                    + health.nonVotingReason()
+                            .map(why -> ", and this node has no vote: " + why)
+                            .orElse("");
+        }
+        if (detail.isEmpty() && !status.serving() && !isObserver(status)) {
+            detail = health.nonVotingReason()
+                    .or(health::ineligibleReason)
+                    .or(() -> status.ageMillis().isEmpty() ? Optional.of("it has not caught up") : Optional.empty())
+                    .map(why -> "the node does not count towards a majority yet: " + why)
+                    .orElse("");
+        }
+        ObjectNode answer = Json.object().put("ready", detail.isEmpty());
+        if (!detail.isEmpty()) {
+            answer.put("detail", detail);
+        }
+        exchange.answer(detail.isEmpty() ? 200 : 503, answer);
+    }
+
+    private static boolean isObserver(ClusterStatus status) {
+        return status.node(status.self())
+                .filter(node -> node.role().equals("observer"))
+                .isPresent();
+    }
+
+    public void metrics(Exchange exchange) {
+        exchange.answer(
+                200,
+                "text/plain; version=0.0.4; charset=utf-8",
+                metrics.scrape().getBytes(StandardCharsets.UTF_8));
+    }
+}

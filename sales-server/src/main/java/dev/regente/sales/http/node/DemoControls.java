@@ -1,0 +1,124 @@
+package dev.regente.sales.http.node;
+
+import dev.regente.election.Attachment;
+import dev.regente.election.kernel.Ask;
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.MemberChanges;
+import dev.regente.election.kernel.MessageCodec;
+import dev.regente.election.kernel.Value;
+import java.io.PrintStream;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Injects faults in a demonstration. A pause blocks the node's event loop, the only thread that talks to its peers. To
+ * them that looks like a frozen process, and it works on every operating system. A killed node cannot restart itself,
+ * so a running node prints {@code demo restart N} to standard output for the program that started the nodes.
+ */
+public final class DemoControls {
+    private static final String NAME = "demo";
+    private static final int KILLED = 137;
+
+    private final PrintStream supervisor;
+    private final Optional<URI> address;
+    private final List<URI> pages;
+    private final Attachment<Value> attachment =
+            Attachment.of(NAME, new PauseKernel(), new EmptyCodec()).followsMembers(MemberChanges.IGNORED);
+    private volatile long pausedUntilNanos;
+    private volatile boolean paused;
+
+    private record Hold(long nanos) implements Ask {}
+
+    /**
+     * Creates the controls of one node.
+     *
+     * @param supervisor the stream that the program that started the nodes reads
+     * @param address that program's HTTP address for the cluster page, if it has one
+     * @param pages the HTTP addresses of all nodes, if they are known before the nodes report them
+     */
+    public DemoControls(PrintStream supervisor, Optional<URI> address, List<URI> pages) {
+        this.supervisor = supervisor;
+        this.address = address;
+        this.pages = List.copyOf(pages);
+    }
+
+    public Optional<URI> address() {
+        return address;
+    }
+
+    public List<URI> pages() {
+        return pages;
+    }
+
+    /** Returns the kernel that blocks the event loop; to be attached to the election. */
+    public Attachment<?> attachment() {
+        return attachment;
+    }
+
+    /** Pauses this node. */
+    public void pause(Duration duration) {
+        pausedUntilNanos = System.nanoTime() + duration.toNanos();
+        paused = true;
+        attachment.request(new Hold(duration.toNanos()));
+    }
+
+    /** Blocks while this node is paused. */
+    public void awaitResume() {
+        while (paused) {
+            long left = pausedUntilNanos - System.nanoTime();
+            if (left <= 0) {
+                paused = false;
+            } else {
+                LockSupport.parkNanos(left);
+            }
+        }
+    }
+
+    /** Ends this process at once, like SIGKILL. Does not return. */
+    public void kill() {
+        Runtime.getRuntime().halt(KILLED);
+    }
+
+    public void restart(int node) {
+        supervisor.println("demo restart " + node);
+        supervisor.flush();
+    }
+
+    /** A kernel that deliberately blocks the node's event loop, which real kernels must never do. */
+    private final class PauseKernel implements Kernel<Value> {
+        @Override
+        public void on(Event<Value> event, Host<Value> host) {
+            if (event instanceof Event.Asked<Value> asked && asked.ask() instanceof Hold) {
+                awaitResume();
+            } else if (event instanceof Event.Received<Value>) {
+                host.explain(Explanation.of("ignored-message").with("reason", "demo-controls-say-nothing"));
+            }
+        }
+
+        @Override
+        public Value save() {
+            return Value.rec(NAME);
+        }
+
+        @Override
+        public void restore(Value state) {}
+    }
+
+    private static final class EmptyCodec implements MessageCodec<Value> {
+        @Override
+        public byte[] encode(Value message) {
+            return new byte[0];
+        }
+
+        @Override
+        public Value decode(byte[] bytes) {
+            return Value.rec(NAME);
+        }
+    }
+}

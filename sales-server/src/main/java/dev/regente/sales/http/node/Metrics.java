@@ -1,0 +1,211 @@
+package dev.regente.sales.http.node;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.SalesLog;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.Timer;
+import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
+import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
+import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
+
+/** The metrics of the server, in the format of Prometheus. */
+public final class Metrics {
+    private static final String LIMITED = "regente.http.limited";
+    private static final String DROPPED = "regente.http.dropped";
+
+    /**
+     * The refusal reasons that alerts may watch. They are exported from the start, so that the first occurrence shows
+     * as an increase.
+     */
+    private static final List<String> EXPORTED_REASONS = List.of(
+            "busy",
+            "coordinator-moved",
+            "coordinator-unreachable",
+            "database",
+            "database-away",
+            "internal",
+            "no-coordinator",
+            "not-committed",
+            "outcome-unknown",
+            "too-many-attempts",
+            "too-many-requests",
+            "wrong-login");
+
+    private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+    private final SalesLog log;
+    private final MultiGauge lags = MultiGauge.builder("regente.replication.lag.entries")
+            .description("How many entries a node is behind the longest log, as far as known here")
+            .register(registry);
+    private final MultiGauge clocks = MultiGauge.builder("regente.clock.offset.seconds")
+            .description(
+                    "How far the wall clock of a node is ahead of the cluster's time, or of this node's if that is unknown")
+            .register(registry);
+    private final Counter acknowledged;
+    private final Counter repeats;
+    private final Map<RequestLabels, Timer> requests = new ConcurrentHashMap<>();
+
+    /** The labels of a request timer. Each has a bounded set of values. */
+    private record RequestLabels(String method, String route, int status) {}
+
+    public Metrics(SalesLog log, SalesData database, NodeHealth health) {
+        this.log = log;
+        // These names violate the Prometheus conventions. The usual process_cpu_seconds_total is registered below.
+        registry.config()
+                .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
+                .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
+        acknowledged = counter("regente.sales.acknowledged", "Sales answered with 201");
+        repeats = counter("regente.sales.repeated", "Sales answered with 200, as repeats");
+        EXPORTED_REASONS.forEach(this::problemCounter);
+        for (String limit : List.of("session", "address", "login")) {
+            counter(LIMITED, "Requests refused because there were too many", "limit", limit);
+        }
+        for (String why : List.of("slow", "memory")) {
+            counter(DROPPED, "Connections ended because the client took or sent too slowly", "why", why);
+        }
+        gauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
+        gauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
+        gauge("regente.term", "The term of the known leader", () -> {
+            ClusterStatus status = log.status();
+            return status.leader().isPresent() ? status.term() : 0;
+        });
+        gauge("regente.log.index", "The last index of this node's log", () -> ownIndex(log.status()));
+        gauge("regente.applied.index", "The last entry that this node's database contains", database::applied);
+        gauge(
+                "regente.data.age.seconds",
+                "How long ago this node's data was known to be all there was",
+                () -> ageSeconds(log.status()));
+        gauge(
+                "regente.trouble",
+                "1 if this node can neither serve nor answer queries although it runs",
+                () -> log.status().trouble().isPresent() ? 1 : 0);
+        gauge(
+                "regente.mute",
+                "1 if this node has no vote",
+                () -> health.nonVotingReason().isPresent() ? 1 : 0);
+        gauge(
+                "regente.node.certificate.expiry.seconds",
+                "When the certificate for the other nodes ends, in seconds since 1970",
+                () -> health.nodeCertificateExpiry()
+                        .map(end -> (double) end.getEpochSecond())
+                        .orElse(Double.NaN));
+        new JvmMemoryMetrics().bindTo(registry);
+        new ProcessorMetrics().bindTo(registry);
+        FunctionCounter.builder("process.cpu.seconds", this, m -> processorSeconds())
+                .description("Processor time of this process")
+                .register(registry);
+        new UptimeMetrics().bindTo(registry);
+    }
+
+    private static double processorSeconds() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(time -> time.toMillis() / 1000.0)
+                .orElse(Double.NaN);
+    }
+
+    private void gauge(String name, String description, Supplier<Number> reading) {
+        Gauge.builder(name, reading).description(description).register(registry);
+    }
+
+    private static double ageSeconds(ClusterStatus status) {
+        return status.ageMillis().isPresent() ? status.ageMillis().getAsLong() / 1000.0 : Double.NaN;
+    }
+
+    private static double lag(ClusterStatus status, ClusterStatus.Node node) {
+        return node.lastIndex().isPresent()
+                ? Math.max(0, status.highestIndex() - node.lastIndex().getAsLong())
+                : Double.NaN;
+    }
+
+    private static double clockOffset(ClusterStatus status, NodeId id) {
+        Duration offset = status.clocks().offsets().get(id);
+        return offset == null ? Double.NaN : offset.toMillis() / 1000.0;
+    }
+
+    private static long ownIndex(ClusterStatus status) {
+        return status.node(status.self())
+                .map(node -> node.lastIndex().orElse(0))
+                .orElse(0L);
+    }
+
+    private static List<MultiGauge.Row<?>> rows(
+            ClusterStatus status, String tag, ToDoubleFunction<ClusterStatus.Node> reading) {
+        List<MultiGauge.Row<?>> rows = new ArrayList<>();
+        for (ClusterStatus.Node node : status.nodes()) {
+            rows.add(MultiGauge.Row.of(Tags.of(tag, node.id().toString()), reading.applyAsDouble(node)));
+        }
+        return rows;
+    }
+
+    public void countSale(boolean repeat) {
+        (repeat ? repeats : acknowledged).increment();
+    }
+
+    private Counter counter(String name, String description, String... tags) {
+        return Counter.builder(name).description(description).tags(tags).register(registry);
+    }
+
+    private Counter problemCounter(String reason) {
+        return counter("regente.refusals", "Requests answered with a problem", "reason", reason);
+    }
+
+    public void countProblem(String reason) {
+        problemCounter(reason).increment();
+    }
+
+    /** Counts a request over a rate limit: {@code session}, {@code address} or {@code login}. */
+    public void countRateLimited(String limit) {
+        registry.counter(LIMITED, "limit", limit).increment();
+    }
+
+    /**
+     * Counts a dropped connection. The reason is {@code slow} for a timeout, or {@code memory} if it was closed to free
+     * memory.
+     */
+    public void countDropped(String reason) {
+        registry.counter(DROPPED, "why", reason).increment();
+    }
+
+    public void addExpiryOf(HttpsCertificate certificate) {
+        gauge(
+                "regente.https.certificate.expiry.seconds",
+                "When the certificate of HTTPS ends, in seconds since 1970",
+                () -> certificate.validUntil().getEpochSecond());
+    }
+
+    public void recordRequest(String method, String route, int status, long nanos) {
+        requests.computeIfAbsent(new RequestLabels(method, route, status), any -> Timer.builder("regente.http.requests")
+                        .description("Answers, from the request's first line to their last byte")
+                        .tag("method", method)
+                        .tag("route", route)
+                        .tag("status", Integer.toString(status))
+                        .register(registry))
+                .record(nanos, TimeUnit.NANOSECONDS);
+    }
+
+    public String scrape() {
+        // The members may have changed.
+        ClusterStatus status = log.status();
+        lags.register(rows(status, "node", node -> lag(status, node)), true);
+        clocks.register(rows(status, "clock", node -> clockOffset(status, node.id())), true);
+        return registry.scrape();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.regente.sales.http.node;
+
+import java.time.Instant;
+import java.util.Optional;
+
+/** A node's own health, for health checks and metrics. Implementations are thread-safe and never block. */
+public interface NodeHealth {
+    /** Returns the reason why this node has failed; empty while it works. */
+    Optional<String> failure();
+
+    /** Returns why this node is non-voting; empty if it votes. */
+    default Optional<String> nonVotingReason() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns why this node's log keeps it from leading, for example because it is new or far behind; empty if it does
+     * not.
+     */
+    default Optional<String> ineligibleReason() {
+        return Optional.empty();
+    }
+
+    /** Returns when the certificate for connections between nodes expires; empty if there is none. */
+    default Optional<Instant> nodeCertificateExpiry() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.regente.sales.http.node;
+
+import dev.regente.election.ElectionEvent;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+
+/** The latest election events on this node, for clients that watch it. Bounded; thread-safe. */
+public final class RecentEvents {
+    private static final int CAPACITY = 200;
+
+    private final Deque<Line> lines = new ArrayDeque<>();
+    private long last;
+
+    /**
+     * An event.
+     *
+     * @param number counted on this node since it started, from 1
+     * @param kind {@code elected}, {@code revoked}, {@code leader}, {@code suspect}, {@code explain}, ...
+     * @param node the node that the event is about; 0 for none
+     * @param term the leader's term or the token; 0 for none
+     * @param text the reason or the explanation; may be empty
+     */
+    public record Line(long number, Instant at, String kind, int node, long term, String text) {}
+
+    /** Adds an event. */
+    public synchronized void add(ElectionEvent event) {
+        last++;
+        lines.addLast(new Line(
+                last,
+                Instant.ofEpochMilli(event.wallMillis()),
+                event.kind().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                event.node() == null ? 0 : event.node().number(),
+                event.term(),
+                event.explanation() == null
+                        ? event.reason()
+                        : event.explanation().toString()));
+        if (lines.size() > CAPACITY) {
+            lines.removeFirst();
+        }
+    }
+
+    /** Returns the last {@code limit} events after this number that are still kept, the oldest first. */
+    public synchronized List<Line> after(long number, int limit) {
+        List<Line> found = lines.stream().filter(line -> line.number() > number).toList();
+        return found.subList(Math.max(0, found.size() - limit), found.size());
+    }
+}

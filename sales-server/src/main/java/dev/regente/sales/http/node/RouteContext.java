@@ -1,0 +1,51 @@
+package dev.regente.sales.http.node;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.sales.database.SalesData;
+import dev.regente.sales.domain.User;
+import dev.regente.sales.log.SalesLog;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+
+/**
+ * The dependencies and settings of the routes.
+ *
+ * @param clock wall-clock time, for the expiry of sessions, the current date and the audit trail
+ * @param zone the time zone of the current date
+ * @param sessionTtl how long a session lasts
+ * @param passwordCost the bcrypt cost of new password hashes
+ * @param demo fault injection, if the operator has enabled it
+ */
+public record RouteContext(
+        SalesData database,
+        SalesLog log,
+        Clock clock,
+        ZoneId zone,
+        Duration sessionTtl,
+        AccountRules accounts,
+        int passwordCost,
+        RecentEvents recentEvents,
+        Optional<DemoControls> demo) {
+
+    /** Returns the present time, such as {@code 2026-12-22T10:33:25-03:00}. */
+    public String now() {
+        return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(
+                clock.instant().truncatedTo(ChronoUnit.SECONDS).atZone(zone));
+    }
+
+    /** Returns the user of a session, unless it is unknown on this node or has expired. */
+    public Optional<User> sessionUser(Value.Bytes session) {
+        return database.login(session)
+                .filter(login -> login.expiresMillis() > clock.millis())
+                .map(SalesData.Login::user);
+    }
+
+    public LocalDate today() {
+        return LocalDate.ofInstant(clock.instant(), zone);
+    }
+}

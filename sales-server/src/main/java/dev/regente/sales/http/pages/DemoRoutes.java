@@ -1,0 +1,80 @@
+package dev.regente.sales.http.pages;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.JsonBody;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.exchange.RouteTable;
+import dev.regente.sales.http.node.DemoControls;
+import dev.regente.sales.http.routing.RequestForwarder;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.SalesLog;
+import java.net.URI;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The routes {@code POST /api/demo/...}, which pause, kill and restart nodes. They exist only with {@code
+ * --demo-controls}. A request for another node is forwarded to that node.
+ */
+public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwarding) {
+    private static final int MAX_PAUSE_SECONDS = 60;
+
+    /** The delay before the process ends, so that the response is sent first. */
+    private static final long RESPONSE_MILLIS = 100;
+
+    public void addTo(RouteTable routes) {
+        routes.post("/api/demo/pause", this::pause)
+                .post("/api/demo/kill", exchange -> runOnTarget(exchange, demo::kill))
+                .post("/api/demo/restart", this::restart);
+    }
+
+    /** {@code POST /api/demo/pause?node= {seconds}}. */
+    private CompletionStage<?> pause(Exchange exchange) {
+        long seconds = JsonBody.of(exchange, "seconds").number("seconds");
+        if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
+            throw Problem.of(400, "bad-seconds", "a pause is 1 to " + MAX_PAUSE_SECONDS + " seconds");
+        }
+        return runOnTarget(exchange, () -> demo.pause(Duration.ofSeconds(seconds)));
+    }
+
+    /** {@code POST /api/demo/restart?node=}: restarts a killed node. Any running node accepts the request. */
+    private CompletionStage<?> restart(Exchange exchange) {
+        demo.restart(targetNode(exchange, log.status()).id().number());
+        return accept(exchange);
+    }
+
+    private static CompletionStage<?> accept(Exchange exchange) {
+        exchange.answer(202, Json.object().put("accepted", true));
+        return exchange.answered();
+    }
+
+    /** Runs the action if it is for this node; otherwise forwards the request. */
+    private CompletionStage<?> runOnTarget(Exchange exchange, Runnable action) {
+        ClusterStatus status = log.status();
+        ClusterStatus.Node target = targetNode(exchange, status);
+        if (status.self().equals(target.id())) {
+            CompletableFuture.delayedExecutor(RESPONSE_MILLIS, TimeUnit.MILLISECONDS)
+                    .execute(action);
+            return accept(exchange);
+        }
+        URI address = target.http()
+                .orElseThrow(() -> Problem.of(404, "unknown-node", "the address of " + target.id() + " is not known"));
+        if (exchange.header(RequestForwarder.HOPS_HEADER) != null) {
+            throw Problem.of(404, "unknown-node", "the request was forwarded to the wrong node; check --advertise");
+        }
+        return forwarding.forward(exchange, address, () -> false);
+    }
+
+    private static ClusterStatus.Node targetNode(Exchange exchange, ClusterStatus status) {
+        String text = exchange.queryParam("node");
+        NodeId target = text == null
+                ? status.self()
+                : NodeId.of(text.matches("[1-9][0-9]{0,3}") ? Integer.parseInt(text) : Integer.MAX_VALUE);
+        return status.node(target)
+                .orElseThrow(() -> Problem.of(404, "unknown-node", "there is no such node; see /api/cluster"));
+    }
+}

@@ -1,0 +1,157 @@
+package dev.regente.sales.http.pages;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.regente.sales.http.access.OriginPolicy;
+import dev.regente.sales.http.exchange.Caller;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Json;
+import dev.regente.sales.http.exchange.RouteTable;
+import dev.regente.sales.http.node.DemoControls;
+import dev.regente.sales.http.node.RouteContext;
+import dev.regente.sales.http.routing.CoordinatorRouter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Serves the web pages from memory, the same on every node: the manager's page at {@code /}, the seller's page at
+ * {@code /sell}, the cluster page at {@code /cluster}. They load nothing from other sites and contain no inline
+ * scripts. They may send requests to all nodes of this cluster, so that a page keeps working when its own node fails.
+ */
+public final class PageRoutes {
+    private static final String FOLDER = "/dev/regente/sales/web/";
+    private static final Map<String, String> TYPES = Map.of(
+            "html", "text/html; charset=utf-8",
+            "css", "text/css; charset=utf-8",
+            "js", "text/javascript; charset=utf-8",
+            "svg", "image/svg+xml");
+    /** The scripts shared with the simulator's viewer, which draw the nodes and explain election events. */
+    private static final List<String> VIEWER = List.of("stage.js", "explained.js");
+
+    private final RouteContext services;
+    private final OriginPolicy origins;
+    /** The pages by their paths. */
+    private final Map<String, Page> pages = new TreeMap<>();
+    /** The scripts, styles and images by name. Each is loaded on its first request. */
+    private final Map<String, Page> files = new ConcurrentHashMap<>();
+
+    @SuppressWarnings("ArrayRecordComponent") // records of this type are never compared
+    private record Page(byte[] bytes, String type, String tag) {}
+
+    public PageRoutes(RouteContext services, OriginPolicy origins) {
+        this.services = services;
+        this.origins = origins;
+        pages.put("/", load("manager.html"));
+        pages.put("/sell", load("sell.html"));
+        pages.put("/cluster", load("cluster.html"));
+        pages.put("/favicon.ico", load("icon.svg"));
+        VIEWER.forEach(name -> files.put(name, loadFromViewer(name)));
+    }
+
+    private Page file(String name) {
+        boolean isThere = files.containsKey(name)
+                || (name.matches("[a-z-]+[.](js|css|svg)") && PageRoutes.class.getResource(FOLDER + name) != null);
+        if (!isThere) {
+            throw RouteTable.notFound();
+        }
+        return files.computeIfAbsent(name, PageRoutes::load);
+    }
+
+    private static Page load(String name) {
+        return page(resource(PageRoutes.class, FOLDER + name), TYPES.get(name.substring(name.lastIndexOf('.') + 1)));
+    }
+
+    /** Reads a file from the class path. */
+    public static byte[] resource(Class<?> owner, String name) {
+        try (InputStream in = owner.getResourceAsStream(name)) {
+            if (in == null) {
+                throw new IllegalStateException("the file " + name + " is missing from the program: build it again");
+            }
+            return in.readAllBytes();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Reads a file of the viewer. It is empty if the class path does not contain the viewer: the cluster page then
+     * shows no picture, and raw election events instead of explanations.
+     */
+    private static Page loadFromViewer(String name) {
+        String path = "/dev/regente/sim/view/" + name;
+        return page(
+                PageRoutes.class.getResource(path) == null ? new byte[0] : resource(PageRoutes.class, path),
+                TYPES.get("js"));
+    }
+
+    private static Page page(byte[] bytes, String type) {
+        return new Page(bytes, type, '"' + HexFormat.of().formatHex(Caller.sha256(bytes), 0, 8) + '"');
+    }
+
+    public void addTo(RouteTable routes) {
+        pages.forEach((path, page) -> routes.getQuick(path, exchange -> serve(exchange, page)));
+        routes.getQuick("/web/{name}", exchange -> serve(exchange, file(exchange.pathParam("name"))));
+        ObjectNode demo = Json.object().put("controls", services.demo().isPresent());
+        demoAddress().ifPresent(address -> demo.put("address", address.toString()));
+        routes.getQuick("/api/demo", exchange -> exchange.answer(200, demo));
+    }
+
+    private Optional<URI> demoAddress() {
+        return services.demo().flatMap(DemoControls::address);
+    }
+
+    private void serve(Exchange exchange, Page page) {
+        // The browser revalidates the page each time, and gets 304 while it is unchanged.
+        exchange.header("Cache-Control", "no-cache").header("ETag", page.tag());
+        exchange.header("Content-Security-Policy", contentSecurityPolicy())
+                .header("Referrer-Policy", "no-referrer")
+                .header("X-Frame-Options", "DENY")
+                // This lets the service worker in /web/ serve the seller's page offline.
+                .header("Service-Worker-Allowed", "/sell");
+        if (page.tag().equals(exchange.header("If-None-Match"))) {
+            exchange.answer(304, "", new byte[0]);
+        } else {
+            exchange.answer(200, page.type(), page.bytes());
+        }
+    }
+
+    private String contentSecurityPolicy() {
+        List<String> allowed = new ArrayList<>(origins.known());
+        demoAddress().flatMap(OriginPolicy::of).ifPresent(allowed::add);
+        return "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; connect-src 'self' "
+                + String.join(" ", allowed)
+                + "; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+    }
+
+    /**
+     * Adds CORS headers for pages of this cluster, and answers preflight requests. A session is sent in a header, never
+     * in a cookie, so browsers never send one on their own.
+     *
+     * @return whether the request was a preflight request
+     */
+    public boolean handleCors(Exchange exchange) {
+        String origin = exchange.header("Origin");
+        if (origin == null || !origins.isKnown(origin)) {
+            return false;
+        }
+        exchange.header("Access-Control-Allow-Origin", origin)
+                .header("Vary", "Origin")
+                .header("Access-Control-Allow-Methods", "GET, POST, DELETE")
+                .header("Access-Control-Allow-Headers", "Authorization, Content-Type, Last-Event-ID")
+                .header("Access-Control-Expose-Headers", "Retry-After, " + CoordinatorRouter.AGE_HEADER)
+                .header("Access-Control-Max-Age", "600");
+        boolean preflight = exchange.method().equals("OPTIONS");
+        if (preflight) {
+            exchange.answer(204, "", new byte[0]);
+        }
+        return preflight;
+    }
+}

@@ -1,0 +1,233 @@
+package dev.regente.sales.http.routing;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.sales.http.exchange.Exchange;
+import dev.regente.sales.http.exchange.Problem;
+import dev.regente.sales.http.node.HttpsCertificate;
+import dev.regente.sales.log.ClusterStatus;
+import dev.regente.sales.log.SalesLog;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Forwards requests to other nodes on behalf of web pages, which cannot follow a redirect to another origin. */
+public final class RequestForwarder {
+    /** The header that counts how often a request was forwarded. */
+    public static final String HOPS_HEADER = "Regente-Forwarded";
+
+    /** The header with the secret that proves that a node of this cluster forwarded the request. */
+    public static final String SECRET_HEADER = "Regente-Forwarded-By";
+
+    /**
+     * The maximum number of forwards. More than one is needed if all nodes share the address of a proxy, which may pick
+     * any of them.
+     */
+    private static final int MAX_HOPS = 9;
+
+    private static final QueuedLog LOG = QueuedLog.of(RequestForwarder.class);
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(10);
+    private static final long WATCH_MILLIS = 100;
+    private static final int MAX_ANSWER_BYTES = 4 * 1024 * 1024;
+    private static final List<String> REQUEST_HEADERS = List.of("Authorization", "Content-Type", "Idempotency-Key");
+    private static final List<String> RESPONSE_HEADERS = List.of("Retry-After", CoordinatorRouter.AGE_HEADER);
+
+    private final Executor threads;
+    private final boolean plainAllowed;
+    private final String secret;
+    private final Map<String, Duration> extraTime;
+    private volatile HttpClient client;
+
+    /**
+     * Creates a forwarder.
+     *
+     * @param certificate provides the authorities that signed the other nodes' certificates
+     * @param proxyTrust the trusted authorities if this node has no certificate; empty for the JVM's defaults
+     * @param plainAllowed whether requests may be forwarded to another machine unencrypted
+     * @param secret see {@link SalesLog#secret}
+     * @param extraTime how much longer than usual the response may take, by request path
+     */
+    public RequestForwarder(
+            Executor threads,
+            Optional<HttpsCertificate> certificate,
+            Optional<SSLContext> proxyTrust,
+            boolean plainAllowed,
+            long secret,
+            Map<String, Duration> extraTime) {
+        this.threads = threads;
+        this.secret = HexFormat.of().toHexDigits(secret);
+        this.plainAllowed = plainAllowed;
+        this.extraTime = extraTime;
+        this.client = proxyTrust.map(client()::sslContext).orElse(client()).build();
+        certificate.ifPresent(own ->
+                own.addListener(context -> client = client().sslContext(context).build()));
+    }
+
+    private HttpClient.Builder client() {
+        return HttpClient.newBuilder()
+                .version(HttpClient.Version.HTTP_1_1)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .executor(threads);
+    }
+
+    private static int hops(Exchange exchange) {
+        String given = exchange.header(HOPS_HEADER);
+        return given == null ? 0 : given.matches("[0-9]") ? Integer.parseInt(given) : MAX_HOPS;
+    }
+
+    /**
+     * Returns whether a request may be forwarded to the coordinator: once, or up to {@link #MAX_HOPS} times if the
+     * nodes share an address and the request may have come back here.
+     */
+    static boolean mayForward(Exchange exchange, ClusterStatus status) {
+        int hops = hops(exchange);
+        return hops == 0 || (hops < MAX_HOPS && status.leaderHttp().equals(status.ownHttp()));
+    }
+
+    /** Signals that a forwarded request was abandoned because the coordinator has changed. */
+    static final class CoordinatorMoved extends Exception {
+        CoordinatorMoved() {
+            super("there is another coordinator", null, false, false);
+        }
+    }
+
+    /**
+     * Forwards a request and relays the response to the client.
+     *
+     * @param hasMoved returns whether the coordinator has changed. The request is then abandoned, because the old
+     *     coordinator may be unreachable. The stage fails with {@link CoordinatorMoved}, and nothing is sent to the
+     *     client
+     */
+    public CompletableFuture<Void> forward(Exchange exchange, URI coordinator, BooleanSupplier hasMoved) {
+        if (!plainAllowed && isUnencryptedRemote(coordinator)) {
+            throw Problem.of(
+                    503,
+                    "coordinator-unencrypted",
+                    "the coordinator answers unencrypted on another machine, and nothing is forwarded there");
+        }
+        byte[] body = exchange.body();
+        boolean readOnly = exchange.method().equals("GET");
+        HttpRequest.Builder request = HttpRequest.newBuilder(target(exchange, coordinator))
+                .timeout(REQUEST_TIMEOUT.plus(extraTime.getOrDefault(exchange.path(), Duration.ZERO)))
+                .header(HOPS_HEADER, Integer.toString(hops(exchange) + 1))
+                .header(SECRET_HEADER, secret)
+                .method(exchange.method(), HttpRequest.BodyPublishers.ofByteArray(body));
+        for (String name : REQUEST_HEADERS) {
+            String value = exchange.header(name);
+            if (value != null) {
+                request.header(name, value);
+            }
+        }
+        CompletableFuture<HttpResponse<InputStream>> sent =
+                client.sendAsync(request.build(), HttpResponse.BodyHandlers.ofInputStream());
+        // Either the response or a coordinator change completes this future, so only one of them is handled.
+        CompletableFuture<HttpResponse<InputStream>> answered = sent.thenApply(answer -> answer);
+        abandonIfMoved(sent, answered, hasMoved);
+        return answered.thenAcceptAsync(answer -> relay(exchange, answer, readOnly), threads)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Problem.cause(failure) instanceof CoordinatorMoved moved
+                                ? moved
+                                : toProblem(failure, readOnly)));
+    }
+
+    /** Polls until the response arrives, and abandons the request if the coordinator changes first. */
+    private void abandonIfMoved(CompletableFuture<?> sent, CompletableFuture<?> answered, BooleanSupplier hasMoved) {
+        CompletableFuture.delayedExecutor(WATCH_MILLIS, TimeUnit.MILLISECONDS, threads)
+                .execute(() -> {
+                    if (answered.isDone()) {
+                        return;
+                    }
+                    if (!hasMoved.getAsBoolean()) {
+                        abandonIfMoved(sent, answered, hasMoved);
+                    } else if (answered.completeExceptionally(new CoordinatorMoved())) {
+                        // Cancelling closes the connection.
+                        sent.cancel(true);
+                    }
+                });
+    }
+
+    /** Returns whether a request, with its password or session, would go to another machine unencrypted. */
+    public static boolean isUnencryptedRemote(URI address) {
+        String host = String.valueOf(address.getHost());
+        boolean local = host.equals("localhost") || host.startsWith("127.") || host.equals("[::1]");
+        return !local && "http".equals(address.getScheme());
+    }
+
+    private static void relay(Exchange exchange, HttpResponse<InputStream> answer, boolean readOnly) {
+        byte[] body;
+        try (InputStream in = answer.body()) {
+            body = in.readNBytes(MAX_ANSWER_BYTES + 1);
+        } catch (IOException e) {
+            throw answerLost(readOnly);
+        }
+        if (body.length > MAX_ANSWER_BYTES) {
+            throw Problem.of(503, "answer-too-large", "the answer is too large to forward; ask the coordinator itself");
+        }
+        for (String name : RESPONSE_HEADERS) {
+            answer.headers().firstValue(name).ifPresent(value -> exchange.header(name, value));
+        }
+        exchange.answer(
+                answer.statusCode(), answer.headers().firstValue("Content-Type").orElse(""), body);
+    }
+
+    private static RuntimeException toProblem(Throwable failure, boolean readOnly) {
+        Throwable cause = Problem.cause(failure);
+        if (cause instanceof Problem problem) {
+            return problem;
+        }
+        if (cause instanceof SSLHandshakeException) {
+            LOG.warn("the coordinator's certificate is not accepted: {}", cause.getMessage());
+            return Problem.retryLater(
+                    503, "coordinator-not-trusted", 1, "the coordinator's certificate is not accepted by this node");
+        }
+        boolean neverSent = cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException;
+        return neverSent
+                ? Problem.retryLater(503, "coordinator-unreachable", 1, "the coordinator does not answer; try again")
+                : answerLost(readOnly);
+    }
+
+    static Problem answerLost(boolean readOnly) {
+        String detail = "the coordinator's answer was lost";
+        return readOnly
+                ? Problem.retryLater(503, "answer-lost", 1, detail + "; try again")
+                : Problem.unknownOutcome(
+                        503, "answer-lost", detail + "; repeat the request with the same id to find out");
+    }
+
+    /** Returns the URI to forward to. HTTP servers accept characters in queries that HTTP clients reject. */
+    private static URI target(Exchange exchange, URI coordinator) {
+        try {
+            return URI.create(CoordinatorRouter.baseUrl(coordinator) + exchange.path() + query(exchange));
+        } catch (IllegalArgumentException e) {
+            throw Problem.of(400, "bad-query", "the query has signs that must be written as % and two digits");
+        }
+    }
+
+    /** Returns the query without the parameter {@code forward}. */
+    private static String query(Exchange exchange) {
+        if (exchange.queryString() == null) {
+            return "";
+        }
+        String rest = List.of(exchange.queryString().split("&")).stream()
+                .filter(part -> !part.startsWith("forward="))
+                .collect(Collectors.joining("&"));
+        return rest.isEmpty() ? "" : "?" + rest;
+    }
+}
