@@ -39,6 +39,10 @@
       <artifactId>sales-server</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.regente</groupId>
+      <artifactId>simulator-sales</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
     </dependency>

@@ -1,9 +1,9 @@
 package dev.regente.bench.sales;
 
 import dev.regente.bench.tool.Pause;
-import dev.regente.sales.history.SaleCall;
-import dev.regente.sales.history.SaleCall.Answer;
-import dev.regente.sales.history.SalesHistory;
+import dev.regente.sim.sales.history.SaleCall;
+import dev.regente.sim.sales.history.SaleCall.Answer;
+import dev.regente.sim.sales.history.SalesHistory;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;

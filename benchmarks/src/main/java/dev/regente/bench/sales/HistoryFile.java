@@ -1,8 +1,8 @@
 package dev.regente.bench.sales;
 
-import dev.regente.sales.history.SaleCall;
-import dev.regente.sales.history.SaleCall.Answer;
-import dev.regente.sales.history.SaleCall.Request;
+import dev.regente.sim.sales.history.SaleCall;
+import dev.regente.sim.sales.history.SaleCall.Answer;
+import dev.regente.sim.sales.history.SaleCall.Request;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.nio.file.Files;

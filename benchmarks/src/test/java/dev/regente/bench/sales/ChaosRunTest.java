@@ -2,8 +2,8 @@ package dev.regente.bench.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.history.SaleCall;
-import dev.regente.sales.history.SaleCall.Answer;
+import dev.regente.sim.sales.history.SaleCall;
+import dev.regente.sim.sales.history.SaleCall.Answer;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package dev.regente.sim.sales;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.history.SalesHistory;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.replay.GeneratedRun;
 import dev.regente.sim.run.ScenarioRun;
 import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.sales.history.SalesHistory;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 import java.util.Set;

@@ -1,9 +1,9 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.history.Linearization.Call;
-import dev.regente.sales.history.SalesHistory.Outcome;
+import dev.regente.sim.sales.history.Linearization.Call;
+import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

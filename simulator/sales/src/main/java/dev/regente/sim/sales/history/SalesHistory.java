@@ -1,6 +1,6 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
-import dev.regente.sales.history.Linearization.Call;
+import dev.regente.sim.sales.history.Linearization.Call;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

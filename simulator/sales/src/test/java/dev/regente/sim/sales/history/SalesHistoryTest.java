@@ -1,13 +1,13 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
-import static dev.regente.sales.history.SaleCall.looking;
-import static dev.regente.sales.history.SaleCall.recording;
-import static dev.regente.sales.history.SaleCall.totalling;
-import static dev.regente.sales.history.SaleCall.voiding;
+import static dev.regente.sim.sales.history.SaleCall.looking;
+import static dev.regente.sim.sales.history.SaleCall.recording;
+import static dev.regente.sim.sales.history.SaleCall.totalling;
+import static dev.regente.sim.sales.history.SaleCall.voiding;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.regente.sales.history.SaleCall.Answer;
-import dev.regente.sales.history.SalesHistory.Outcome;
+import dev.regente.sim.sales.history.SaleCall.Answer;
+import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import org.junit.jupiter.api.Test;
 
 class SalesHistoryTest {

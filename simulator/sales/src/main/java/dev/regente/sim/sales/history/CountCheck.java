@@ -1,7 +1,7 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
-import dev.regente.sales.history.SaleCall.Answer;
-import dev.regente.sales.history.SaleCall.Request;
+import dev.regente.sim.sales.history.SaleCall.Answer;
+import dev.regente.sim.sales.history.SaleCall.Request;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,4 +1,4 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
 import java.util.Locale;
 

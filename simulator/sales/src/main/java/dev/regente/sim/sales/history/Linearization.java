@@ -1,6 +1,6 @@
-package dev.regente.sales.history;
+package dev.regente.sim.sales.history;
 
-import dev.regente.sales.history.SalesHistory.Outcome;
+import dev.regente.sim.sales.history.SalesHistory.Outcome;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
