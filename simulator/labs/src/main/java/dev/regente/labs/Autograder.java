@@ -20,36 +20,39 @@ final class Autograder {
     /** Grades in the directory that the only argument names. Must run as root. */
     public static void main(String[] arguments) throws IOException {
         Path home = Path.of(arguments[0]);
-        Words words = Words.in(Files.readString(home.resolve("source/language")));
+        LocalizedTexts texts = LocalizedTexts.forLanguage(Files.readString(home.resolve("source/language")));
         Path results = Files.createDirectories(home.resolve("results")).resolve("results.json");
         Submission submission = new Submission("", "", List.of(home.resolve("submission")), false, 0);
-        // what the student sees if this program is killed
-        write(Grade.ungraded(submission, List.of(), words.say("unfinished")), results, words);
+        // Write a provisional result first. The student sees it if this program is killed.
+        write(Grade.ungraded(submission, List.of(), texts.format("unfinished")), results, texts);
         LabFiles files = LabFiles.find(home.resolve("source/lab").toString());
         Lab lab = Lab.read(files);
         Sources sources;
         try {
             sources = Sources.of(submission.files());
         } catch (IOException e) {
-            write(Grade.ungraded(submission, List.of(), words.reason(String.valueOf(e.getMessage()))), results, words);
+            write(
+                    Grade.ungraded(submission, List.of(), texts.translate(String.valueOf(e.getMessage()))),
+                    results,
+                    texts);
             return;
         }
         byte[] secret = Files.readAllBytes(home.resolve("source/secret"));
         try (Sandbox sandbox = Sandbox.asNobody();
-                Grader grader = new Grader(lab, files.starters(lab.kernel()), secret, sandbox, MAX_SECONDS, words)) {
-            write(grader.grade(submission, sources), results, words);
+                Grader grader = new Grader(lab, files.starters(lab.kernel()), secret, sandbox, MAX_SECONDS, texts)) {
+            write(grader.grade(submission, sources), results, texts);
         }
     }
 
-    private static void write(Grade grade, Path file, Words words) throws IOException {
+    private static void write(Grade grade, Path file, LocalizedTexts texts) throws IOException {
         ObjectNode results = JSON.createObjectNode().put("score", grade.points());
         if (!grade.graded() && !grade.verdicts().isEmpty()) {
-            System.out.println(grade.problem()); // for teachers only: it may tell what happened in a hidden test
-            results.put("output", words.say("not-finished", words.say("unfinished")));
+            System.out.println(grade.problem()); // only teachers see stdout; this may reveal a hidden test
+            results.put("output", texts.format("not-finished", texts.format("unfinished")));
         } else {
-            results.put("output", grade.problem() == null ? String.join("\n", grade.warnings()) : grade.remark(words));
+            results.put("output", grade.problem() == null ? String.join("\n", grade.warnings()) : grade.remark(texts));
         }
-        // the default is HTML, which would swallow "<identifier> expected"
+        // Gradescope's default format is HTML, which would hide compiler messages such as "<identifier> expected".
         results.put("output_format", "text").put("test_output_format", "text").put("test_name_format", "text");
         results.put("visibility", "visible").put("stdout_visibility", "hidden");
         ArrayNode tests = results.putArray("tests");
@@ -57,19 +60,19 @@ final class Autograder {
             Lab.Test test = verdict.test();
             tests.addObject()
                     .put("number", Integer.toString(test.number()))
-                    .put("name", test.name().in(words.portuguese()))
+                    .put("name", test.name().in(texts.portuguese()))
                     .put("score", verdict.points())
                     .put("max_score", test.points())
-                    .put("output", verdict.passed() ? "" : failure(verdict, words))
+                    .put("output", verdict.passed() ? "" : describeFailure(verdict, texts))
                     .put("output_format", "text")
                     .put("visibility", test.hidden() ? "hidden" : "visible");
         }
-        Results.replace(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(results));
+        ResultCache.replaceFile(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(results));
     }
 
-    private static String failure(Judge.Verdict verdict, Words words) {
+    private static String describeFailure(Judge.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
-        String why = (words.reason(verdict.reason()) + "\n" + verdict.hint(words)).strip();
-        return test.hidden() ? why : why + "\n" + words.say("try-it", test.number(), Long.toString(verdict.seed()));
+        String why = (texts.translate(verdict.reason()) + "\n" + verdict.hint(texts)).strip();
+        return test.hidden() ? why : why + "\n" + texts.format("try-it", test.number(), Long.toString(verdict.seed()));
     }
 }

@@ -13,7 +13,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** A separate JVM with little memory, no environment variables and an empty working directory, in the sandbox. */
+/**
+ * A child JVM that compiles or runs a submission in the sandbox. It has a small heap, no environment variables and an
+ * empty working directory.
+ */
 final class ChildJvm implements AutoCloseable {
     /** The class path of this JVM, for a process that starts in another directory. */
     static final String CLASS_PATH = Stream.of(
@@ -28,17 +31,17 @@ final class ChildJvm implements AutoCloseable {
     private ScheduledFuture<?> timeout;
     private volatile boolean timedOut;
 
-    /** Why a process ended. */
+    /** The reason why a process exited. */
     enum End {
-        /** A step took too much processor time. */
-        ENDLESS_STEP,
-        /** It was ended after its time limit. */
+        /** One call of the student's code exceeded its CPU time limit. */
+        CPU_LIMIT,
+        /** The process was killed because it exceeded its wall-clock time limit. */
         TIMEOUT,
-        /** It ended by itself, or the system ended it. */
+        /** The process exited by itself, or the operating system killed it. */
         OTHER
     }
 
-    /** Thrown when the process ended, or was ended, before it had answered: there is no result. */
+    /** Thrown when the process of a submission exits or is killed before it has replied, so that there is no result. */
     static final class Unfinished extends RuntimeException {
         private final End end;
 
@@ -47,9 +50,9 @@ final class ChildJvm implements AutoCloseable {
             this.end = end;
         }
 
-        /** Whether a step used all of its processor time, as it will each time. */
-        boolean isEndless() {
-            return end == End.ENDLESS_STEP;
+        /** Returns whether one call exceeded its CPU time limit. A retry would fail in the same way. */
+        boolean isCpuLimitExceeded() {
+            return end == End.CPU_LIMIT;
         }
 
         boolean isTimeout() {
@@ -79,8 +82,11 @@ final class ChildJvm implements AutoCloseable {
         wire = new Wire(process.getInputStream(), process.getOutputStream());
     }
 
-    /** Ends the process after this time, in place of an earlier limit. Only for processes that hang. */
-    void endAfter(long seconds, ScheduledExecutorService timer) {
+    /**
+     * Kills the process after this many seconds, replacing any earlier limit. This only guards against processes that
+     * hang.
+     */
+    void killAfter(long seconds, ScheduledExecutorService timer) {
         if (timeout != null) {
             timeout.cancel(false);
         }
@@ -97,24 +103,27 @@ final class ChildJvm implements AutoCloseable {
         return wire;
     }
 
-    /** Returns why the connection to the process ended. */
-    Unfinished failure(IOException cause) {
+    /**
+     * Returns an exception that explains why the connection to the process was lost. Waits up to ten seconds for the
+     * process to exit.
+     */
+    Unfinished diagnoseFailure(IOException cause) {
         try {
-            if (!timedOut && process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == HandlerLimit.EXCEEDED) {
+            if (!timedOut && process.waitFor(10, TimeUnit.SECONDS) && process.exitValue() == CpuTimeWatchdog.EXCEEDED) {
                 return new Unfinished(
                         new String(process.getErrorStream().readNBytes(MAX_MESSAGE), StandardCharsets.UTF_8),
-                        End.ENDLESS_STEP);
+                        End.CPU_LIMIT);
             }
         } catch (IOException e) {
             cause.addSuppressed(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return timedOut ? new Unfinished("it did not end in time", End.TIMEOUT) : ended(cause);
+        return timedOut ? new Unfinished("it did not end in time", End.TIMEOUT) : unexpectedExit(cause);
     }
 
-    /** Returns the failure of a process that ended by itself, or did not start. */
-    static Unfinished ended(IOException cause) {
+    /** Returns the exception for a process that exited by itself or did not start. */
+    static Unfinished unexpectedExit(IOException cause) {
         return new Unfinished("its program ended: " + cause, End.OTHER);
     }
 

@@ -24,13 +24,16 @@ import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/** Compiles Java files in memory: nothing that they say decides where a file is written. */
+/** Compiles a student's Java files in memory, so that a submission cannot cause a file to be written anywhere. */
 final class ClassCompiler {
     private static final int MAX_ERRORS = 10;
 
     private ClassCompiler() {}
 
-    /** A file to compile. Java requires the name of its public type, which platforms change. */
+    /**
+     * A source file that is accepted under any name. Java requires a file to be named after its public type, but
+     * learning platforms rename submitted files.
+     */
     private static final class Source extends SimpleJavaFileObject {
         private final JavaSource source;
 
@@ -79,12 +82,13 @@ final class ClassCompiler {
      * Compiles the files.
      *
      * @return the classes by name
-     * @throws Program.Unusable with the first errors
+     * @throws Program.Unusable if compilation fails; the message lists the first errors
      */
-    static Map<String, byte[]> compile(List<JavaSource> sources, Words words) throws IOException, Program.Unusable {
+    static Map<String, byte[]> compile(List<JavaSource> sources, LocalizedTexts texts)
+            throws IOException, Program.Unusable {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
-            throw Program.Unusable.question(words.say("needs-jdk", System.getProperty("java.home")));
+            throw Program.Unusable.forReview(texts.format("needs-jdk", System.getProperty("java.home")));
         }
         List<JavaFileObject> files = new ArrayList<>();
         List<String> errors = new ArrayList<>();
@@ -98,7 +102,7 @@ final class ClassCompiler {
                             classes,
                             found -> {
                                 if (found.getKind() == Diagnostic.Kind.ERROR && errors.size() < MAX_ERRORS) {
-                                    errors.add(describe(found, words));
+                                    errors.add(describe(found, texts));
                                 }
                             },
                             List.of("-proc:none", "-nowarn", "-g", "-implicit:none", "-cp", classPath()),
@@ -106,19 +110,19 @@ final class ClassCompiler {
                             files)
                     .call();
             if (!compiled) {
-                throw new Program.Unusable(words.say("not-compiled") + "\n" + String.join("\n", errors));
+                throw new Program.Unusable(texts.format("not-compiled") + "\n" + String.join("\n", errors));
             }
             return classes.compiled;
         } catch (URISyntaxException e) {
-            throw new Program.Unusable(words.say("not-compiled") + "\n" + PlainText.brief(e.getInput()));
-        } catch (RuntimeException | StackOverflowError e) { // nested deeper than the compiler can follow
-            throw new Program.Unusable(words.say("not-compiled") + "\n" + PlainText.brief(String.valueOf(e)));
+            throw new Program.Unusable(texts.format("not-compiled") + "\n" + PlainText.truncate(e.getInput()));
+        } catch (RuntimeException | StackOverflowError e) { // the code is nested too deeply for the compiler
+            throw new Program.Unusable(texts.format("not-compiled") + "\n" + PlainText.truncate(String.valueOf(e)));
         }
     }
 
-    private static String describe(Diagnostic<? extends JavaFileObject> found, Words words) {
+    private static String describe(Diagnostic<? extends JavaFileObject> found, LocalizedTexts texts) {
         String file = found.getSource() instanceof Source source ? source.source.fileName() + ":" : "";
-        return PlainText.brief(file + found.getLineNumber() + ": " + found.getMessage(words.locale()));
+        return PlainText.truncate(file + found.getLineNumber() + ": " + found.getMessage(texts.locale()));
     }
 
     private static String classPath() {

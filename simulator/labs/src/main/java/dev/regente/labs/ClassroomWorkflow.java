@@ -5,7 +5,7 @@ import java.util.StringJoiner;
 
 /** Writes a GitHub Actions workflow that tests and scores each push of a student. */
 final class ClassroomWorkflow {
-    /** Where GitHub Classroom looks for it in a repository. */
+    /** The path at which GitHub Classroom expects the workflow in a repository. */
     static final String FILE = ".github/workflows/classroom.yml";
 
     private static final String START = """
@@ -52,7 +52,7 @@ final class ClassroomWorkflow {
      * Returns the workflow.
      *
      * @param archive the address of Regente's {@code tar.gz}
-     * @param tests those that students have, in their order
+     * @param tests the tests that are not hidden, in order
      */
     static String of(String archive, List<Lab.Test> tests, boolean portuguese) {
         StringBuilder workflow = new StringBuilder(START.formatted(archive));

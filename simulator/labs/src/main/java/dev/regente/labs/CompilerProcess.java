@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** Compiles submissions in a {@link ChildJvm}: a file that stalls the compiler stops no other grading. */
+/**
+ * Compiles submissions in a {@link ChildJvm}, so that a file that makes the compiler hang does not block the grading of
+ * other submissions.
+ */
 final class CompilerProcess implements AutoCloseable {
     private final Sandbox sandbox;
     private final ScheduledExecutorService timer;
@@ -21,40 +24,42 @@ final class CompilerProcess implements AutoCloseable {
     /**
      * Compiles the files, and checks the byte code.
      *
-     * @param sources the first declares the required class
-     * @throws ChildJvm.Unfinished if the compiler does not end, or needs too much memory
+     * @param sources the files to compile; the first one declares the student's kernel class
+     * @throws ChildJvm.Unfinished if the compiler hangs or runs out of memory
      */
-    Program compile(List<JavaSource> sources, String kernel, Words words) throws Program.Unusable {
+    Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts) throws Program.Unusable {
         boolean fresh = jvm == null;
         try {
-            return exchange(sources, kernel, words);
+            return requestCompilation(sources, kernel, texts);
         } catch (ChildJvm.Unfinished e) {
-            if (fresh || e.isEndless()) {
+            if (fresh || e.isCpuLimitExceeded()) {
                 throw e;
             }
-            return compile(sources, kernel, words); // an earlier submission may have filled its memory
+            return compile(sources, kernel, texts); // an earlier submission may have filled its memory
         }
     }
 
-    private Program exchange(List<JavaSource> sources, String kernel, Words words) throws Program.Unusable {
+    private Program requestCompilation(List<JavaSource> sources, String kernel, LocalizedTexts texts)
+            throws Program.Unusable {
         try {
             if (jvm == null) {
-                jvm = new ChildJvm(sandbox, CompilerHost.class);
+                jvm = new ChildJvm(sandbox, CompilerMain.class);
             }
-            jvm.endAfter(maxSeconds, timer);
+            jvm.killAfter(maxSeconds, timer);
             Wire wire = jvm.wire();
-            wire.flag(words.portuguese()).text(kernel).number(sources.size());
+            wire.writeBoolean(texts.portuguese()).writeString(kernel).writeLong(sources.size());
             for (JavaSource source : sources) {
-                wire.text(source.name()).bytes(source.text().getBytes(StandardCharsets.UTF_8));
+                wire.writeString(source.name()).writeBytes(source.text().getBytes(StandardCharsets.UTF_8));
             }
             wire.flush();
-            if (wire.flag()) {
+            if (wire.readBoolean()) {
                 return Program.read(wire);
             }
-            boolean question = wire.flag();
-            throw new Program.Unusable(wire.text(), question);
+            boolean needsReview = wire.readBoolean();
+            throw new Program.Unusable(wire.readString(), needsReview);
         } catch (UncheckedIOException e) {
-            ChildJvm.Unfinished failure = jvm == null ? ChildJvm.ended(e.getCause()) : jvm.failure(e.getCause());
+            ChildJvm.Unfinished failure =
+                    jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
             close();
             throw failure;
         }

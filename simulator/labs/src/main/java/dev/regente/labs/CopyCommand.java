@@ -22,14 +22,14 @@ final class CopyCommand extends LabCommand.Base {
     private Path to;
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException {
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         if (!NewCommand.isEmpty(to)) {
-            throw new IllegalArgumentException(words.say("exists", to));
+            throw new IllegalArgumentException(texts.format("exists", to));
         }
         files.copy(lab.kernel(), to, NewCommand.SEARCH, "en/README.md", "pt/README.md");
-        out.println(words.say("copied", to));
+        out.println(texts.format("copied", to));
         return LabCommand.PASSED;
     }
 }

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The feedback page for a student, without scripts. */
+/** Writes the HTML page that shows a student the result of each test. The page contains no scripts. */
 final class FeedbackPage {
     private static final String STYLE =
             "body{font:16px/1.5 system-ui,sans-serif;max-width:50em;margin:2em auto;padding:0 1em}"
@@ -16,8 +16,8 @@ final class FeedbackPage {
 
     private FeedbackPage() {}
 
-    static void write(Path file, Lab lab, Grade grade, Words words) throws IOException {
-        String title = lab.title().in(words.portuguese());
+    static void write(Path file, Lab lab, Grade grade, LocalizedTexts texts) throws IOException {
+        String title = lab.title().in(texts.portuguese());
         String name = grade.submission().name();
         StringBuilder page = new StringBuilder(html(
                 """
@@ -27,20 +27,20 @@ final class FeedbackPage {
                 <h1>%s</h1>
                 <p>%s</p>
                 """,
-                words.portuguese() ? "pt-BR" : "en",
+                texts.portuguese() ? "pt-BR" : "en",
                 title,
                 STYLE,
                 title,
-                grade.submission().late() ? name + " (" + words.say("late") + ")" : name));
+                grade.submission().late() ? name + " (" + texts.format("late") + ")" : name));
         if (grade.problem() != null) {
-            page.append(html("<pre>%s</pre>\n", grade.remark(words)));
+            page.append(html("<pre>%s</pre>\n", grade.remark(texts)));
         }
         for (boolean hidden : new boolean[] {false, true}) {
             List<Judge.Verdict> verdicts = grade.verdicts().stream()
                     .filter(verdict -> verdict.test().hidden() == hidden)
                     .toList();
             if (!verdicts.isEmpty()) {
-                page.append(table(verdicts, words.say(hidden ? "hidden-tests" : "known-tests"), words));
+                page.append(renderTable(verdicts, texts.format(hidden ? "hidden-tests" : "known-tests"), texts));
             }
         }
         grade.warnings().forEach(warning -> page.append(html("<p>%s</p>\n", warning)));
@@ -49,45 +49,45 @@ final class FeedbackPage {
             int penalty = grade.submission().penalty();
             page.append(html(
                     "<p><strong>%s</strong> %s</p>\n",
-                    words.say("total", points, lab.points()), penalty == 0 ? "" : words.say("penalty", penalty)));
+                    texts.format("total", points, lab.points()), penalty == 0 ? "" : texts.format("penalty", penalty)));
         }
-        Results.replace(file, page.append("</html>\n").toString().getBytes(StandardCharsets.UTF_8));
+        ResultCache.replaceFile(file, page.append("</html>\n").toString().getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String table(List<Judge.Verdict> verdicts, String title, Words words) {
+    private static String renderTable(List<Judge.Verdict> verdicts, String title, LocalizedTexts texts) {
         StringBuilder table = new StringBuilder(html(
                 "<h2>%s</h2>\n<table><tr><th>%s<th>%s<th>%s\n",
-                title, words.say("test"), words.say("points"), words.say("what")));
-        verdicts.forEach(verdict -> table.append(row(verdict, words)));
-        int most =
+                title, texts.format("test"), texts.format("points"), texts.format("what")));
+        verdicts.forEach(verdict -> table.append(renderRow(verdict, texts)));
+        int maxPoints =
                 verdicts.stream().mapToInt(verdict -> verdict.test().points()).sum();
-        return table + html("</table>\n<p>%s</p>\n", words.say("total", Grade.points(verdicts), most));
+        return table + html("</table>\n<p>%s</p>\n", texts.format("total", Grade.points(verdicts), maxPoints));
     }
 
-    private static String row(Judge.Verdict verdict, Words words) {
+    private static String renderRow(Judge.Verdict verdict, LocalizedTexts texts) {
         Lab.Test test = verdict.test();
         String why = "";
         if (!verdict.passed()) {
-            String hint = verdict.hint(words);
-            why = html(hint.isEmpty() ? "%s" : "%s<br>%s", words.reason(verdict.reason()), hint);
+            String hint = verdict.hint(texts);
+            why = html(hint.isEmpty() ? "%s" : "%s<br>%s", texts.translate(verdict.reason()), hint);
             String seed = Long.toString(verdict.seed());
-            why += test.hidden() ? "" : html("<br>%s", words.say("try-it", test.number(), seed));
+            why += test.hidden() ? "" : html("<br>%s", texts.format("try-it", test.number(), seed));
         }
         return html(
                         "<tr class=\"%s\"><td>%s. %s<td>%s&nbsp;/&nbsp;%s<td>",
                         verdict.passed() ? "ok" : "no",
                         test.number(),
-                        test.name().in(words.portuguese()),
+                        test.name().in(texts.portuguese()),
                         verdict.points(),
                         test.points())
                 + why
                 + "\n";
     }
 
-    /** Fills texts into an HTML template, and escapes them. */
-    private static String html(String form, Object... texts) {
-        return form.formatted(
-                Stream.of(texts).map(text -> escape(text.toString())).toArray());
+    /** Escapes the values and inserts them into an HTML template. */
+    private static String html(String template, Object... values) {
+        return template.formatted(
+                Stream.of(values).map(text -> escape(text.toString())).toArray());
     }
 
     private static String escape(String text) {

@@ -8,10 +8,11 @@ import java.util.stream.Collectors;
 /**
  * The grade of a submission.
  *
- * @param verdicts one for each test that has ended; none if no test could run
+ * @param verdicts the result of each test that finished; empty if no test could run
  * @param problem why not all tests could run, such as compiler errors; else null
- * @param graded false if there is no result, or if the teacher must look at the files: never zero points
- * @param warnings what the student should know, though it costs no points
+ * @param graded false if grading did not finish or the teacher must review the files; such a submission has no grade,
+ *     rather than zero points
+ * @param warnings remarks for the student that do not affect the points
  */
 record Grade(
         Submission submission, List<Judge.Verdict> verdicts, String problem, boolean graded, List<String> warnings) {
@@ -29,32 +30,35 @@ record Grade(
         return verdicts.stream().mapToInt(Judge.Verdict::points).sum();
     }
 
-    /** Returns the points after the penalty for lateness, on a scale that ends at {@code most}. */
-    String finalPoints(BigDecimal most, int labPoints) {
+    /** Returns the points after the late penalty, scaled so that the lab's full points equal {@code maxGrade}. */
+    String finalPoints(BigDecimal maxGrade, int labPoints) {
         return BigDecimal.valueOf(points())
                 .multiply(BigDecimal.valueOf(100 - submission.penalty()))
-                .multiply(most)
+                .multiply(maxGrade)
                 .divide(BigDecimal.valueOf(100L * Math.max(1, labPoints)), 2, RoundingMode.HALF_UP)
                 .stripTrailingZeros()
                 .toPlainString();
     }
 
-    /** Returns why there is no grade, or which points are missing; empty for all points. */
-    String remark(Words words) {
+    /**
+     * Returns the comment for the student: why there is no grade, or where points were lost. Returns an empty string
+     * for full points.
+     */
+    String remark(LocalizedTexts texts) {
         if (!graded) {
-            return words.say("not-finished", problem);
+            return texts.format("not-finished", problem);
         } else if (problem != null) {
             return problem;
         }
         String lost = verdicts.stream()
                 .filter(verdict -> !verdict.passed())
-                .map(verdict -> words.say(
+                .map(verdict -> texts.format(
                         verdict.test().hidden() ? "lost-hidden" : "lost",
                         verdict.test().number(),
-                        verdict.test().name().in(words.portuguese()),
+                        verdict.test().name().in(texts.portuguese()),
                         verdict.test().points()))
                 .collect(Collectors.joining(" "));
-        String penalty = submission.penalty() == 0 ? "" : words.say("penalty", submission.penalty());
+        String penalty = submission.penalty() == 0 ? "" : texts.format("penalty", submission.penalty());
         return (lost + " " + penalty).strip();
     }
 }

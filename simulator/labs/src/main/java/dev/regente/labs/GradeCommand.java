@@ -97,82 +97,85 @@ final class GradeCommand extends LabCommand.Base {
             defaultValue = "70",
             description =
                     "Lists submissions that are alike, or like a published solution, to at least this percentage (70).")
-    private int alike;
+    private int minSimilarityPercent;
 
     @Option(
             names = "--most",
             paramLabel = "SECONDS",
             defaultValue = "600",
             description = "Seconds after which a submission that hangs is ended, and not graded (600).")
-    private long mostSeconds;
+    private long maxSeconds;
 
     @Option(
             names = "--python-without-sandbox",
             description = "Runs submissions in Python also on a system without a sandbox, with all your rights.")
     private boolean trustsPython;
 
-    /** The ids of the submissions that {@code --only} means. */
+    /** The ids of the submissions that {@code --only} selects. */
     private final Set<String> chosen = new HashSet<>(); // never iterated: its order is undefined
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException {
-        try (Download download = Download.open(submissions, words)) {
-            return gradeAll(download.directory(), words, out);
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
+        try (SubmissionDownload download = SubmissionDownload.open(submissions, texts)) {
+            return gradeAll(download.directory(), texts, out);
         }
     }
 
-    private int gradeAll(Path directory, Words words, PrintWriter out) throws IOException {
+    private int gradeAll(Path directory, LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(lab);
         Lab tests = Lab.read(files).withPoints(weights);
-        Lateness lateness = Lateness.of(
+        LatePolicy lateness = LatePolicy.of(
                 deadline == null
                         ? null
                         : deadline.atZone(ZoneId.systemDefault()).toInstant(),
                 lateRule,
-                words);
-        GradeSheet grades = sheet == null ? null : GradeSheet.read(sheet, column, outOf, words);
+                texts);
+        GradeSheet grades = sheet == null ? null : GradeSheet.read(sheet, column, outOf, texts);
         if (secret != null && !Files.isReadable(secret)) {
-            throw new IllegalArgumentException(words.say("no-file", secret));
+            throw new IllegalArgumentException(texts.format("no-file", secret));
         }
-        GradescopeExport export = GradescopeExport.in(directory);
+        GradescopeExport export = GradescopeExport.read(directory);
         List<Submission> all = export != null
                 ? export.submissions()
-                : Files.isDirectory(directory) ? Submission.in(directory, target) : List.of();
+                : Files.isDirectory(directory) ? Submission.readAll(directory, target) : List.of();
         if (all.isEmpty()) {
-            throw new IllegalArgumentException(words.say("no-submissions", submissions));
+            throw new IllegalArgumentException(texts.format("no-submissions", submissions));
         } else if (only != null) {
-            Submission.named(only, all, words).forEach(each -> chosen.add(each.id()));
+            Submission.findByIdOrName(only, all, texts).forEach(each -> chosen.add(each.id()));
         }
         if (ToolProvider.getSystemJavaCompiler() == null && all.stream().noneMatch(GradeCommand::hasPython)) {
-            throw new IllegalArgumentException(words.say("needs-jdk", System.getProperty("java.home")));
+            throw new IllegalArgumentException(texts.format("needs-jdk", System.getProperty("java.home")));
         }
-        List<Submission> judged = judged(all, lateness, grades, export, words);
+        List<Submission> dated = applyLatePenalties(all, lateness, grades, export, texts);
         byte[] key = secret == null ? new byte[0] : Files.readAllBytes(secret);
-        Results results = new Results(target.resolve("results"), tests, key, words);
-        Gradebook book = new Gradebook(target, tests, judged, words, err());
-        Similarity.Program[] programs = new Similarity.Program[all.size()];
+        ResultCache results = new ResultCache(target.resolve("results"), tests, key, texts);
+        Gradebook book = new Gradebook(target, tests, dated, texts, err());
+        Similarity.Fingerprint[] programs = new Similarity.Fingerprint[all.size()];
         try (Sandbox sandbox = Sandbox.create();
-                Grader grader = new Grader(tests, files.starters(tests.kernel()), key, sandbox, mostSeconds, words);
+                Grader grader = new Grader(tests, files.starters(tests.kernel()), key, sandbox, maxSeconds, texts);
                 Workers workers = new Workers(Runtime.getRuntime().availableProcessors())) {
             grader.trustPython(trustsPython);
             if (!sandbox.isolates()) {
-                err().println(words.say("no-sandbox") + " " + sandbox.remedy(words));
+                err().println(texts.format("no-sandbox") + " " + sandbox.explainUnavailable(texts));
                 err().flush();
             }
-            workers.all(judged.size(), i -> {
-                programs[i] = grade(judged.get(i), i, grader, results, book, words);
+            workers.all(dated.size(), i -> {
+                programs[i] = grade(dated.get(i), i, grader, results, book, texts);
                 return null;
             });
         }
-        return finish(files, tests, grades, book, programs, words, out);
+        return writeReports(files, tests, grades, book, programs, texts, out);
     }
 
-    /** Python is graded without a compiler, which the Java in the archive for Linux lacks. */
+    /**
+     * Returns whether a submission has Python files. These can be graded without a Java compiler, which the runtime in
+     * the Linux distribution lacks.
+     */
     private static boolean hasPython(Submission submission) {
         try {
             return !Sources.of(submission.files()).python().isEmpty();
         } catch (IOException e) {
-            return false; // its grade names the error
+            return false; // the error is reported when the submission is graded
         }
     }
 
@@ -180,99 +183,111 @@ final class GradeCommand extends LabCommand.Base {
         return only == null || chosen.contains(submission.id());
     }
 
-    /** Finds out which submissions are late, and warns once if the sheet does not tell. */
-    private List<Submission> judged(
-            List<Submission> all, Lateness lateness, GradeSheet dates, GradescopeExport export, Words words)
+    /**
+     * Returns the submissions with their late penalties. Prints one warning if the grade sheet lacks submission dates.
+     */
+    private List<Submission> applyLatePenalties(
+            List<Submission> all, LatePolicy lateness, GradeSheet dates, GradescopeExport export, LocalizedTexts texts)
             throws IOException {
         if (deadline == null) {
-            return all.stream().map(each -> each.judged(lateness, null)).toList();
+            return all.stream()
+                    .map(each -> each.withLatePenalty(lateness, null))
+                    .toList();
         }
         SubmissionTimes times = SubmissionTimes.of(all, dates, export == null ? Map.of() : export.dates());
-        String warning = times.warning(words);
+        String warning = times.warning(texts);
         if (warning != null) {
             err().println(warning);
             err().flush();
         }
-        return all.stream().map(each -> each.judged(lateness, times.of(each))).toList();
+        return all.stream()
+                .map(each -> each.withLatePenalty(lateness, times.of(each)))
+                .toList();
     }
 
-    /** Grades a submission, unless its result is known. */
-    private Similarity.Program grade(
-            Submission submission, int place, Grader grader, Results results, Gradebook book, Words words) {
+    /** Grades a submission, or reuses its cached result. Returns its token hashes for the similarity check. */
+    private Similarity.Fingerprint grade(
+            Submission submission,
+            int index,
+            Grader grader,
+            ResultCache results,
+            Gradebook book,
+            LocalizedTexts texts) {
         List<SourceFile> files = List.of();
         Grade grade;
         try {
             Sources sources = Sources.of(submission.files());
             files = sources.all();
-            Grade known = results.find(submission, files);
-            if (known != null && (only == null || !isChosen(submission))) {
-                book.addKnown(place, known);
-                return Similarity.Program.of(submission.name(), files);
+            Grade cached = results.find(submission, files);
+            if (cached != null && (only == null || !isChosen(submission))) {
+                book.addCached(index, cached);
+                return Similarity.Fingerprint.of(submission.name(), files);
             } else if (!isChosen(submission)) {
                 book.skip();
-                return Similarity.Program.of(submission.name(), files);
+                return Similarity.Fingerprint.of(submission.name(), files);
             }
             grade = grader.grade(submission, sources);
-            results.keep(grade, files);
+            results.store(grade, files);
         } catch (IOException | RuntimeException | OutOfMemoryError | StackOverflowError e) {
-            // one submission must not end the grading of the others
+            // A failure in one submission must not stop the grading of the others.
             String problem = e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
-            grade = Grade.ungraded(submission, List.of(), words.reason(PlainText.brief(problem)));
+            grade = Grade.ungraded(submission, List.of(), texts.translate(PlainText.truncate(problem)));
         }
-        book.add(place, grade);
-        return Similarity.Program.of(submission.name(), files);
+        book.add(index, grade);
+        return Similarity.Fingerprint.of(submission.name(), files);
     }
 
-    private int finish(
+    private int writeReports(
             LabFiles files,
             Lab tests,
             GradeSheet filled,
             Gradebook book,
-            Similarity.Program[] programs,
-            Words words,
+            Similarity.Fingerprint[] programs,
+            LocalizedTexts texts,
             PrintWriter out)
             throws IOException {
-        book.complete();
+        book.retryFailedWrites();
         List<Grade> grades = book.grades();
         for (Grade grade : grades) {
             if (isChosen(grade.submission())) {
-                out.printf("%-30s %s%n", grade.submission().name(), summary(grade, tests, words));
+                out.printf("%-30s %s%n", grade.submission().name(), summarize(grade, tests, texts));
             }
         }
         if (filled != null) {
             List<String> missing = filled.fill(target.resolve(sheet.getFileName()), tests, grades);
             if (!missing.isEmpty()) {
-                out.println(words.say("sheet-missing", sheet, String.join(", ", missing)));
+                out.println(texts.format("sheet-missing", sheet, String.join(", ", missing)));
             }
         }
         if (only == null) {
-            listSimilar(files, tests, programs, words, out);
+            listSimilar(files, tests, programs, texts, out);
         }
         List<Grade> chosen =
                 grades.stream().filter(grade -> isChosen(grade.submission())).toList();
         long graded = chosen.stream().filter(Grade::graded).count();
-        out.println(words.say("graded", graded, chosen.size(), chosen.size() - graded, book.table()));
+        out.println(texts.format("graded", graded, chosen.size(), chosen.size() - graded, book.table()));
         return graded == chosen.size() ? LabCommand.PASSED : LabCommand.FAILED;
     }
 
-    private static String summary(Grade grade, Lab tests, Words words) {
+    private static String summarize(Grade grade, Lab tests, LocalizedTexts texts) {
         if (!grade.graded()) {
-            return grade.remark(words);
+            return grade.remark(texts);
         }
         String points = grade.finalPoints(BigDecimal.valueOf(tests.points()), tests.points());
-        return words.say("total", points, tests.points())
-                + (grade.submission().late() ? " (" + words.say("late") + ")" : "");
+        return texts.format("total", points, tests.points())
+                + (grade.submission().late() ? " (" + texts.format("late") + ")" : "");
     }
 
-    private void listSimilar(LabFiles files, Lab tests, Similarity.Program[] programs, Words words, PrintWriter out)
+    private void listSimilar(
+            LabFiles files, Lab tests, Similarity.Fingerprint[] programs, LocalizedTexts texts, PrintWriter out)
             throws IOException {
         Similarity similarity = new Similarity();
         files.starters(tests.kernel()).forEach(similarity::exclude);
         List.of(programs).forEach(similarity::add);
         similarity.addPublished();
-        for (Similarity.Pair pair : similarity.atLeast(alike)) {
+        for (Similarity.Pair pair : similarity.findPairs(minSimilarityPercent)) {
             String message = pair.second().published() ? "alike-published" : "alike";
-            out.println(words.say(message, pair.first().name(), pair.second().name(), pair.percent()));
+            out.println(texts.format(message, pair.first().name(), pair.second().name(), pair.percent()));
         }
     }
 }

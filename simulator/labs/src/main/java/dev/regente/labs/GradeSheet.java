@@ -22,9 +22,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Fills in the tables of Moodle, Canvas and others: points on the scale of the table, and what cost points after the
- * teacher's own comment, in place of what an earlier grading wrote there. A row belongs to a student by the number, or
- * by the name in a table without the platform's numbers. Other rows stay as they are, and so do marks in words.
+ * Fills in a CSV grade sheet exported from Moodle, Canvas or another learning platform.
+ *
+ * <p>Points are scaled to the sheet's maximum grade. The list of lost points is appended to the teacher's own comment,
+ * and replaces the list from an earlier grading. Rows are matched by student id, or by name if the sheet lacks the
+ * platform's ids. Unmatched rows and non-numeric grades are left unchanged.
  */
 final class GradeSheet {
     private static final Pattern IDS =
@@ -32,37 +34,41 @@ final class GradeSheet {
     private static final Pattern NAMES = Pattern.compile(
             "(?iu)student|(full |first |last )?name|surname|aluno|estudante|nome( completo)?|sobrenome|apelido(\\(s\\))?");
     private static final Pattern GRADES = Pattern.compile("(?iu)grade|nota|avaliação|classificação");
-    private static final Pattern MOST = Pattern.compile("(?iu)maximum grade|(nota|avaliação|classificação) máxima");
+    private static final Pattern MAX_GRADE =
+            Pattern.compile("(?iu)maximum grade|(nota|avaliação|classificação) máxima");
     private static final Pattern COMMENTS = Pattern.compile("(?iu)feedback comments|comentários d[eo] feedback");
-    /** The row that has the most points of each assignment, in Canvas and Google Classroom. */
-    private static final Pattern MOST_ROW = Pattern.compile("(?iu)points( possible)?|pontos( possíveis)?");
+    /** Matches the label of the row that holds each assignment's maximum points in Canvas and Google Classroom. */
+    private static final Pattern MAX_POINTS_ROW = Pattern.compile("(?iu)points( possible)?|pontos( possíveis)?");
     /** A number above zero. */
     private static final Pattern SCALE = Pattern.compile("(?=.*[1-9])\\d{1,6}([.,]\\d{1,6})?");
-    /** Such as EX in Canvas, for a student who need not hand in. */
+    /** Detects non-numeric grades, such as Canvas's EX for an excused student. */
     private static final Pattern HAS_LETTER = Pattern.compile("\\p{L}");
-    /** Titles may be above the names of the columns. */
-    private static final int MOST_TITLES = 20;
+    /** How many rows are searched for the header row, because title lines may precede it. */
+    private static final int MAX_TITLE_ROWS = 20;
 
-    /** The names in Brazil, in Portugal, and in older versions. */
+    /**
+     * Matches Moodle's heading for the submission date in English, in Brazilian and European Portuguese, and in older
+     * versions.
+     */
     private static final Pattern MOODLE_DATE = Pattern.compile("(?iu)(last modified|última (modificação|atualização))"
             + " \\((submission|envio|submissão|entrega|trabalho)\\)");
 
     private final List<List<String>> rows = new ArrayList<>();
     private final char separator;
     private final Instant written;
-    private final Words words;
-    private final int head;
+    private final LocalizedTexts texts;
+    private final int headerIndex;
     private final int id;
     private final int points;
-    /** The maximum grade that the teacher gave in place of the sheet's, or null. */
+    /** The maximum grade from {@code --out-of}, which overrides the sheet's; null if the option is absent. */
     private final String outOf;
 
-    private GradeSheet(Path file, String column, String outOf, Words words) throws IOException {
+    private GradeSheet(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
         this.outOf = outOf;
-        this.words = words;
+        this.texts = texts;
         this.written = Files.getLastModifiedTime(file).toInstant();
         String content = PlainText.decode(Files.readAllBytes(file));
-        this.separator = separator(content);
+        this.separator = detectSeparator(content);
         try (CsvReader<CsvRecord> reader = CsvReader.builder()
                 .fieldSeparator(separator)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
@@ -70,39 +76,42 @@ final class GradeSheet {
                 .ofCsvRecord(content)) {
             reader.forEach(row -> rows.add(new ArrayList<>(row.getFields())));
         }
-        this.head = IntStream.range(0, Math.min(MOST_TITLES, rows.size()))
-                .filter(i -> isHead(rows.get(i)))
+        this.headerIndex = IntStream.range(0, Math.min(MAX_TITLE_ROWS, rows.size()))
+                .filter(i -> isHeader(rows.get(i)))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(words.say("sheet-unknown", file)));
-        students().forEach(row -> {
-            while (row.size() < rows.get(head).size()) {
+                .orElseThrow(() -> new IllegalArgumentException(texts.format("sheet-unknown", file)));
+        studentRows().forEach(row -> {
+            while (row.size() < rows.get(headerIndex).size()) {
                 row.add("");
             }
         });
-        this.id = index(IDS);
+        this.id = findColumn(IDS);
         this.points = column == null
-                ? index(GRADES)
-                // platforms add the assignment's number, or the kind of the column
-                : index(Pattern.compile("(?iu)([^:]*: ?)?" + Pattern.quote(column.strip()) + "( \\(.*)?"));
+                ? findColumn(GRADES)
+                // Platforms add the assignment's number or the column's type to the heading.
+                : findColumn(Pattern.compile("(?iu)([^:]*: ?)?" + Pattern.quote(column.strip()) + "( \\(.*)?"));
         if (points < 0) {
-            throw new IllegalArgumentException(
-                    words.say("sheet-column", file, column == null ? "" : column, String.join(", ", rows.get(head))));
+            throw new IllegalArgumentException(texts.format(
+                    "sheet-column", file, column == null ? "" : column, String.join(", ", rows.get(headerIndex))));
         }
-        for (List<String> row : students()) {
-            String most = most(row);
-            boolean isStudent = !number(row).isEmpty() || !name(row).isBlank();
-            if (isStudent && most != null && !SCALE.matcher(most).matches()) {
-                throw new IllegalArgumentException(words.say("sheet-maximum", file, most));
+        for (List<String> row : studentRows()) {
+            String maxGrade = maxGrade(row);
+            boolean isStudent = !studentId(row).isEmpty() || !name(row).isBlank();
+            if (isStudent && maxGrade != null && !SCALE.matcher(maxGrade).matches()) {
+                throw new IllegalArgumentException(texts.format("sheet-maximum", file, maxGrade));
             }
         }
     }
 
-    /** Returns the maximum grade of a row as it is written; null if the sheet has none, and the lab's points count. */
-    private String most(List<String> row) {
+    /**
+     * Returns the maximum grade of a row as written in the sheet, or null if the sheet has none and the lab's points
+     * apply.
+     */
+    private String maxGrade(List<String> row) {
         if (outOf != null) {
             return outOf;
         }
-        return index(MOST) >= 0 ? row.get(index(MOST)).strip() : mostOfAll();
+        return findColumn(MAX_GRADE) >= 0 ? row.get(findColumn(MAX_GRADE)).strip() : maxGradeFromPointsRow();
     }
 
     /**
@@ -112,11 +121,11 @@ final class GradeSheet {
      * @param outOf the maximum grade; null for that of the sheet
      * @throws IllegalArgumentException if there is no such file, a column is missing, or the maximum grade is no number
      */
-    static GradeSheet read(Path file, String column, String outOf, Words words) throws IOException {
+    static GradeSheet read(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(words.say("no-file", file));
+            throw new IllegalArgumentException(texts.format("no-file", file));
         }
-        return new GradeSheet(file, column, outOf, words);
+        return new GradeSheet(file, column, outOf, texts);
     }
 
     /** Returns when the file was written. */
@@ -124,34 +133,34 @@ final class GradeSheet {
         return written;
     }
 
-    /** Returns when students handed in, by their numbers, where the sheet has a date that can be read. */
+    /** Returns the submission times by student id, omitting rows without a readable date. */
     Map<String, Instant> dates() {
         Map<String, Instant> dates = new HashMap<>(); // looked up, never iterated
-        int column = index(MOODLE_DATE);
-        for (List<String> row : students()) {
+        int column = findColumn(MOODLE_DATE);
+        for (List<String> row : studentRows()) {
             Instant date = column < 0 ? null : SheetDate.read(row.get(column));
             if (date != null) {
-                dates.put(number(row), date);
+                dates.put(studentId(row), date);
             }
         }
         return dates;
     }
 
-    private List<List<String>> students() {
-        return rows.subList(head + 1, rows.size());
+    private List<List<String>> studentRows() {
+        return rows.subList(headerIndex + 1, rows.size());
     }
 
-    private String number(List<String> row) {
+    private String studentId(List<String> row) {
         return id < 0 ? "" : row.get(id).replaceAll("\\D", "");
     }
 
     private String name(List<String> row) {
-        return columns(NAMES).mapToObj(row::get).collect(Collectors.joining(" "));
+        return findColumns(NAMES).mapToObj(row::get).collect(Collectors.joining(" "));
     }
 
-    /** Returns the words of a name in alphabetical order: some tables begin with the last name. */
-    private static String sorted(String name) {
-        return Stream.of(PlainText.simple(name).split("[^\\p{L}\\p{N}]+"))
+    /** Returns the parts of a name in alphabetical order, because some sheets put the last name first. */
+    private static String normalizeName(String name) {
+        return Stream.of(PlainText.normalize(name).split("[^\\p{L}\\p{N}]+"))
                 .sorted()
                 .collect(Collectors.joining(" "));
     }
@@ -159,29 +168,30 @@ final class GradeSheet {
     /**
      * Writes a copy with the grades.
      *
-     * @return the names of students who are not in the table, or twice
+     * @return the names of the students who have no row, or more than one
      */
     List<String> fill(Path to, Lab lab, List<Grade> grades) throws IOException {
-        int comment = index(COMMENTS);
-        OwnRemarks own = new OwnRemarks(lab);
-        Set<String> ids = students().stream().map(this::number).collect(Collectors.toSet()); // never iterated
+        int comment = findColumn(COMMENTS);
+        GeneratedRemarks own = new GeneratedRemarks(lab);
+        Set<String> ids = studentRows().stream().map(this::studentId).collect(Collectors.toSet()); // never iterated
         boolean numbered = grades.stream()
                 .anyMatch(grade -> ids.contains(grade.submission().id()));
-        Map<String, List<List<String>>> byStudent = students().stream()
-                .collect(Collectors.groupingBy(row -> numbered ? number(row) : sorted(name(row)))); // never iterated
+        Map<String, List<List<String>>> byStudent = studentRows().stream()
+                .collect(Collectors.groupingBy(
+                        row -> numbered ? studentId(row) : normalizeName(name(row)))); // never iterated
         List<String> missing = new ArrayList<>();
         for (Grade grade : grades) {
             Submission student = grade.submission();
             List<List<String>> found =
-                    byStudent.getOrDefault(numbered ? student.id() : sorted(student.name()), List.of());
+                    byStudent.getOrDefault(numbered ? student.id() : normalizeName(student.name()), List.of());
             if (found.size() != 1) {
                 missing.add(student.name());
             } else if (grade.graded()
                     && !HAS_LETTER.matcher(found.get(0).get(points)).find()) {
                 List<String> row = found.get(0);
-                row.set(points, points(grade, lab, most(row)));
+                row.set(points, formatPoints(grade, lab, maxGrade(row)));
                 if (comment >= 0) {
-                    row.set(comment, comment(own.removeFrom(row.get(comment)), grade.remark(words)));
+                    row.set(comment, appendRemark(own.removeFrom(row.get(comment)), grade.remark(texts)));
                 }
             }
         }
@@ -189,42 +199,46 @@ final class GradeSheet {
         return missing;
     }
 
-    /** Returns the points on a scale that ends at {@code most}, with its decimal sign; unscaled without one. */
-    private static String points(Grade grade, Lab lab, String most) {
-        BigDecimal scale = most == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(most.replace(',', '.'));
+    /**
+     * Formats the points scaled to {@code maxGrade}, using its decimal separator. Does not scale if {@code maxGrade} is
+     * null.
+     */
+    private static String formatPoints(Grade grade, Lab lab, String maxGrade) {
+        BigDecimal scale =
+                maxGrade == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(maxGrade.replace(',', '.'));
         String points = grade.finalPoints(scale, lab.points());
-        return most != null && most.contains(",") ? points.replace('.', ',') : points;
+        return maxGrade != null && maxGrade.contains(",") ? points.replace('.', ',') : points;
     }
 
     /** Appends the remark to the teacher's comment. */
-    private static String comment(String teachers, String remark) {
+    private static String appendRemark(String teachers, String remark) {
         return teachers.isBlank() ? remark : remark.isEmpty() ? teachers : teachers + "\n" + remark;
     }
 
-    /** Returns the most points of the column, from the row that tells them; null if there is none. */
-    private String mostOfAll() {
-        return students().stream()
+    /** Returns the maximum grade from the "Points possible" row, or null if there is none. */
+    private String maxGradeFromPointsRow() {
+        return studentRows().stream()
                 .filter(row -> row.subList(0, points).stream()
-                        .anyMatch(cell -> MOST_ROW.matcher(cell.strip()).matches()))
+                        .anyMatch(cell -> MAX_POINTS_ROW.matcher(cell.strip()).matches()))
                 .map(row -> row.get(points).strip())
-                .filter(most -> !most.isEmpty())
+                .filter(maxGrade -> !maxGrade.isEmpty())
                 .findFirst()
                 .orElse(null);
     }
 
     /** Returns the index of the first column with such a name; -1 if there is none. */
-    private int index(Pattern name) {
-        return columns(name).findFirst().orElse(-1);
+    private int findColumn(Pattern name) {
+        return findColumns(name).findFirst().orElse(-1);
     }
 
-    private IntStream columns(Pattern name) {
-        List<String> names = rows.get(head);
+    private IntStream findColumns(Pattern name) {
+        List<String> names = rows.get(headerIndex);
         return IntStream.range(0, names.size())
                 .filter(i -> name.matcher(names.get(i).strip()).matches());
     }
 
-    /** Whether these are the names of the columns. */
-    private static boolean isHead(List<String> row) {
+    /** Returns whether this is the header row. */
+    private static boolean isHeader(List<String> row) {
         return row.size() > 1
                 && row.stream()
                         .map(String::strip)
@@ -232,11 +246,13 @@ final class GradeSheet {
                                 || NAMES.matcher(cell).matches());
     }
 
-    /** Returns the sign that makes columns of one of the first lines. */
-    private static char separator(String text) {
-        for (String line : text.lines().limit(MOST_TITLES).toList()) {
+    /**
+     * Detects the field separator by finding the one that splits an early line into a header row. Defaults to a comma.
+     */
+    private static char detectSeparator(String text) {
+        for (String line : text.lines().limit(MAX_TITLE_ROWS).toList()) {
             for (String separator : List.of(",", ";", "\t")) {
-                if (isHead(List.of(line.replace("\"", "").split(separator, -1)))) {
+                if (isHeader(List.of(line.replace("\"", "").split(separator, -1)))) {
                     return separator.charAt(0);
                 }
             }
@@ -256,6 +272,6 @@ final class GradeSheet {
         try (CsvWriter writer = CsvWriter.builder().fieldSeparator(separator).build(text)) {
             rows.forEach(writer::writeRecord);
         }
-        Results.replace(file, text.toString().getBytes(StandardCharsets.UTF_8));
+        ResultCache.replaceFile(file, text.toString().getBytes(StandardCharsets.UTF_8));
     }
 }

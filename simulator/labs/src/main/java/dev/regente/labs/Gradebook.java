@@ -13,60 +13,63 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Collects the grades, writes the table and the feedback pages as soon as a grade is known, and says how far it is. */
+/**
+ * Collects the grades of a course and reports progress. The table and the student's feedback page are written as soon
+ * as each grade is known.
+ */
 final class Gradebook {
-    private static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final Path directory;
     private final Lab lab;
-    private final Words words;
+    private final LocalizedTexts texts;
     private final PrintWriter progress;
     private final Grade[] grades;
     private final Set<Grade> unwritten = new LinkedHashSet<>();
     private final long began = System.nanoTime();
     private long reported = began;
     private int done;
-    private int known;
+    private int notRegraded;
 
-    Gradebook(Path directory, Lab lab, List<Submission> submissions, Words words, PrintWriter progress)
+    Gradebook(Path directory, Lab lab, List<Submission> submissions, LocalizedTexts texts, PrintWriter progress)
             throws IOException {
         this.directory = directory;
         this.lab = lab;
-        this.words = words;
+        this.texts = texts;
         this.progress = progress;
         this.grades = new Grade[submissions.size()];
         Files.createDirectories(directory.resolve("feedback"));
     }
 
-    /** Adds the grade of the submission at this place. */
-    synchronized void add(int place, Grade grade) {
-        grades[place] = grade;
+    /** Adds the grade of the submission at this index. */
+    synchronized void add(int index, Grade grade) {
+        grades[index] = grade;
         try {
             write(grade);
         } catch (IOException e) {
             unwritten.add(grade); // on Windows, a table that is open in a spreadsheet cannot be written
         }
-        report();
+        reportProgress();
     }
 
-    /** Adds a grade of an earlier grading. */
-    synchronized void addKnown(int place, Grade grade) {
-        known++;
-        add(place, grade);
+    /** Adds a grade that was cached by an earlier grading. */
+    synchronized void addCached(int index, Grade grade) {
+        notRegraded++;
+        add(index, grade);
     }
 
     /** Leaves a submission without a grade. */
     synchronized void skip() {
-        known++;
+        notRegraded++;
         done++;
     }
 
     /**
-     * Writes what could not be written before.
+     * Retries the writes that failed earlier.
      *
-     * @throws IOException if it still cannot; the results are kept, so that a second call has little to do
+     * @throws IOException if a write fails again; the results are cached, so running the command again is quick
      */
-    synchronized void complete() throws IOException {
+    synchronized void retryFailedWrites() throws IOException {
         for (Grade grade : unwritten) {
             write(grade);
         }
@@ -75,18 +78,18 @@ final class Gradebook {
 
     private void write(Grade grade) throws IOException {
         String page = grade.submission().fileName() + ".html";
-        FeedbackPage.write(directory.resolve("feedback").resolve(page), lab, grade, words);
+        FeedbackPage.write(directory.resolve("feedback").resolve(page), lab, grade, texts);
         writeTable();
     }
 
-    private void report() {
+    private void reportProgress() {
         done++;
         long now = System.nanoTime();
-        if (now - reported > SILENT_NANOS && done < grades.length) {
+        if (now - reported > PROGRESS_INTERVAL_NANOS && done < grades.length) {
             reported = now;
-            long left = (now - began) / Math.max(1, done - known) * (grades.length - done);
+            long left = (now - began) / Math.max(1, done - notRegraded) * (grades.length - done);
             progress.println(
-                    words.say("progress", done, grades.length, Math.max(1, TimeUnit.NANOSECONDS.toSeconds(left))));
+                    texts.format("progress", done, grades.length, Math.max(1, TimeUnit.NANOSECONDS.toSeconds(left))));
             progress.flush();
         }
     }
@@ -102,20 +105,20 @@ final class Gradebook {
 
     private void writeTable() throws IOException {
         List<List<String>> rows = new ArrayList<>();
-        List<String> head = new ArrayList<>(List.of("id", "name", "points", "late", "remark"));
+        List<String> header = new ArrayList<>(List.of("id", "name", "points", "late", "remark"));
         for (Lab.Test test : lab.tests()) {
-            head.add((test.hidden() ? "hidden test " : "test ") + test.number());
+            header.add((test.hidden() ? "hidden test " : "test ") + test.number());
         }
-        rows.add(head);
+        rows.add(header);
         for (Grade grade : grades()) {
             List<String> row = new ArrayList<>(List.of(
                     GradeSheet.escapeFormula(grade.submission().id()),
                     GradeSheet.escapeFormula(grade.submission().name()),
                     grade.graded() ? grade.finalPoints(BigDecimal.valueOf(lab.points()), lab.points()) : "",
-                    grade.submission().late() ? words.say("late") : "",
-                    GradeSheet.escapeFormula(grade.remark(words))));
+                    grade.submission().late() ? texts.format("late") : "",
+                    GradeSheet.escapeFormula(grade.remark(texts))));
             grade.verdicts().forEach(verdict -> row.add(Integer.toString(verdict.points())));
-            while (row.size() < head.size()) {
+            while (row.size() < header.size()) {
                 row.add("");
             }
             rows.add(row);

@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Grades submissions, each in a process of its own. Several threads may use it. */
+/** Grades submissions, each in its own process. Thread-safe. */
 final class Grader implements AutoCloseable {
     private static final String MAC = "HmacSHA256";
     /** The seed of {@code lab test}. */
@@ -29,7 +29,7 @@ final class Grader implements AutoCloseable {
     private final long secretSeed;
     private final Sandbox sandbox;
     private final long maxSeconds;
-    private final Words words;
+    private final LocalizedTexts texts;
     private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
     private final BlockingQueue<CompilerProcess> compilers = new LinkedBlockingQueue<>();
     private volatile boolean trustsPython;
@@ -38,26 +38,32 @@ final class Grader implements AutoCloseable {
     /**
      * Creates a grader.
      *
-     * @param starters the classes that students start with
-     * @param secret determines the seeds of the hidden tests; empty for those of the other tests
-     * @param maxSeconds after which a submission that hangs is ended, and not graded
+     * @param starters the starter files that students were given
+     * @param secret determines the seeds of the hidden tests; if empty, they use the same seeds as the visible tests
+     * @param maxSeconds the time after which a hanging submission is killed and left ungraded
      */
-    Grader(Lab lab, List<? extends SourceFile> starters, byte[] secret, Sandbox sandbox, long maxSeconds, Words words) {
+    Grader(
+            Lab lab,
+            List<? extends SourceFile> starters,
+            byte[] secret,
+            Sandbox sandbox,
+            long maxSeconds,
+            LocalizedTexts texts) {
         this.lab = lab;
         this.starters = starters;
-        this.secretSeed = seed(secret);
+        this.secretSeed = deriveSeed(secret);
         this.sandbox = sandbox;
         this.maxSeconds = maxSeconds;
-        this.words = words;
+        this.texts = texts;
     }
 
-    /** Sets whether submissions in Python run also where there is no sandbox. */
+    /** Sets whether Python submissions may run on a system that has no sandbox. */
     void trustPython(boolean trusts) {
         trustsPython = trusts;
     }
 
     /** Returns a seed that nobody can predict without the secret. It is the same for all students. */
-    private static long seed(byte[] secret) {
+    private static long deriveSeed(byte[] secret) {
         if (secret.length == 0) {
             return PUBLIC_SEED;
         }
@@ -74,22 +80,22 @@ final class Grader implements AutoCloseable {
     /** Compiles and tests a submission. */
     Grade grade(Submission submission, Sources sources) {
         try {
-            PythonProgram python = PythonProgram.in(sources, lab.kernel(), starters, words);
+            PythonProgram python = PythonProgram.find(sources, lab.kernel(), starters, texts);
             if (python != null) {
                 return test(submission, python);
             } else if (sources.files().isEmpty() && !sources.others().isEmpty()) {
                 return Grade.ungraded(
-                        submission, List.of(), words.say("not-java", String.join(", ", first(sources.others()))));
+                        submission, List.of(), texts.format("not-java", String.join(", ", firstTen(sources.others()))));
             }
-            return test(submission, compile(Selection.of(sources.files(), lab.kernel(), starters, words)));
+            return test(submission, compile(SourceSelection.of(sources.files(), lab.kernel(), starters, texts)));
         } catch (Program.Unusable e) {
-            return new Grade(submission, List.of(), e.getMessage(), !e.isQuestion(), List.of());
+            return new Grade(submission, List.of(), e.getMessage(), !e.needsReview(), List.of());
         } catch (ChildJvm.Unfinished e) {
-            return Grade.ungraded(submission, List.of(), words.reason(e.getMessage()));
+            return Grade.ungraded(submission, List.of(), texts.translate(e.getMessage()));
         }
     }
 
-    private static List<String> first(List<String> names) {
+    private static List<String> firstTen(List<String> names) {
         return names.subList(0, Math.min(10, names.size()));
     }
 
@@ -97,7 +103,7 @@ final class Grader implements AutoCloseable {
         CompilerProcess idle = compilers.poll();
         CompilerProcess compiler = idle == null ? new CompilerProcess(sandbox, timer, maxSeconds) : idle;
         try {
-            return compiler.compile(files, lab.kernel(), words);
+            return compiler.compile(files, lab.kernel(), texts);
         } finally {
             compilers.add(compiler);
         }
@@ -109,21 +115,24 @@ final class Grader implements AutoCloseable {
         }
     }
 
-    /** No scan of Python code can be relied on, so it runs only in the sandbox, unless the teacher has waived that. */
+    /**
+     * Tests a Python submission. Python code cannot be checked reliably before it runs, so the sandbox is required
+     * unless the teacher has opted out.
+     */
     private Grade test(Submission submission, PythonProgram program) throws Program.Unusable {
         if (!sandbox.isolates() && !trustsPython) {
-            throw Program.Unusable.question(words.say("python-needs-sandbox", sandbox.remedy(words)));
+            throw Program.Unusable.forReview(texts.format("python-needs-sandbox", sandbox.explainUnavailable(texts)));
         }
-        try (PythonKernels kernels = PythonKernels.sandboxed(program, interpreter(), sandbox)) {
-            Future<?> limit = timer.schedule(kernels::timeOut, maxSeconds, TimeUnit.SECONDS);
+        try (PythonKernelFactory kernels = PythonKernelFactory.sandboxed(program, interpreter(), sandbox)) {
+            Future<?> limit = timer.schedule(kernels::killAfterTimeout, maxSeconds, TimeUnit.SECONDS);
             try {
-                kernels.load(words);
-                return test(submission, lab.inPython(), kernels, List.of());
+                kernels.load(texts);
+                return test(submission, lab.withPythonHints(), kernels, List.of());
             } finally {
                 limit.cancel(false);
             }
         } catch (ScenarioException | IOException e) {
-            throw Program.Unusable.question(words.reason(e.getMessage()));
+            throw Program.Unusable.forReview(texts.translate(e.getMessage()));
         }
     }
 
@@ -134,25 +143,25 @@ final class Grader implements AutoCloseable {
         return interpreter;
     }
 
-    private Grade test(Submission submission, Lab worded, KernelFactory kernels, List<String> known) {
-        Set<String> warnings = new LinkedHashSet<>(known);
+    private Grade test(Submission submission, Lab testedLab, KernelFactory kernels, List<String> compileWarnings) {
+        Set<String> warnings = new LinkedHashSet<>(compileWarnings);
         List<Judge.Verdict> verdicts = new ArrayList<>();
         try {
-            Judge judge = new Judge(worded, kernels);
-            for (Lab.Test test : worded.tests()) {
-                verdicts.add(judge(judge, test));
-                if (!test.hidden()) { // a warning could tell the student what a hidden test does
-                    warnings.addAll(kernels.warnings(words));
+            Judge judge = new Judge(testedLab, kernels);
+            for (Lab.Test test : testedLab.tests()) {
+                verdicts.add(judgeWithRetry(judge, test));
+                if (!test.hidden()) { // warnings from hidden tests could reveal what they do
+                    warnings.addAll(kernels.warnings(texts));
                 }
             }
             return new Grade(submission, List.copyOf(verdicts), null, true, List.copyOf(warnings));
         } catch (ChildJvm.Unfinished e) {
-            return Grade.ungraded(submission, verdicts, words.reason(e.getMessage()));
+            return Grade.ungraded(submission, verdicts, texts.translate(e.getMessage()));
         }
     }
 
-    /** Runs a test, and once more if its process ended, as when the system has no memory left. */
-    private Judge.Verdict judge(Judge judge, Lab.Test test) {
+    /** Runs a test, and retries it once if the process died, for example because the system ran out of memory. */
+    private Judge.Verdict judgeWithRetry(Judge judge, Lab.Test test) {
         long seed = test.hidden() ? secretSeed : PUBLIC_SEED;
         try {
             return judge.judge(test, seed);

@@ -38,43 +38,46 @@ final class GradescopeCommand extends LabCommand.Base {
     private Path secret;
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException {
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
         if (secret != null && !Files.isReadable(secret)) {
-            throw new IllegalArgumentException(words.say("no-file", secret));
+            throw new IllegalArgumentException(texts.format("no-file", secret));
         }
         Path next = target.resolveSibling(target.getFileName() + ".new");
         Files.deleteIfExists(next);
         try (FileSystem zip =
                 FileSystems.newFileSystem(next, Map.of("create", "true", "enablePosixFileAttributes", "true"))) {
-            script("setup.sh", zip.getPath("setup.sh"));
-            script("run_autograder.sh", zip.getPath("run_autograder"));
+            writeScript("setup.sh", zip.getPath("setup.sh"));
+            writeScript("run_autograder.sh", zip.getPath("run_autograder"));
             Files.write(
                     zip.getPath("secret"),
                     secret == null ? new SecureRandom().generateSeed(16) : Files.readAllBytes(secret));
-            Files.writeString(zip.getPath("language"), words.portuguese() ? "pt" : "en");
+            Files.writeString(zip.getPath("language"), texts.portuguese() ? "pt" : "en");
             files.copy(lab.kernel(), zip.getPath("lab"));
             Path lib = Files.createDirectory(zip.getPath("lib"));
             int number = 0;
             for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
                 if (Files.exists(Path.of(entry))) {
-                    Files.write(lib.resolve(number++ + ".jar"), library(Path.of(entry)));
+                    Files.write(lib.resolve(number++ + ".jar"), readLibrary(Path.of(entry)));
                 }
             }
         }
         Files.move(next, target, StandardCopyOption.REPLACE_EXISTING);
-        out.println(words.say("autograder", target, lab.points()));
+        out.println(texts.format("autograder", target, lab.points()));
         return LabCommand.PASSED;
     }
 
-    private static void script(String resource, Path to) throws IOException {
+    private static void writeScript(String resource, Path to) throws IOException {
         Files.writeString(to, Resources.text(GradescopeCommand.class, resource).replace("\r\n", "\n"));
         Files.setPosixFilePermissions(to, PosixFilePermissions.fromString("rwxr-xr-x"));
     }
 
-    /** Returns an entry of the class path as a jar without the bundled labs: submissions can read the libraries. */
-    private static byte[] library(Path entry) throws IOException {
+    /**
+     * Returns a class path entry as a jar without the bundled labs. Submissions can read the libraries, and must not
+     * see the hidden tests.
+     */
+    private static byte[] readLibrary(Path entry) throws IOException {
         if (Files.isDirectory(entry)) {
             return withoutLabs(entry);
         }
@@ -84,7 +87,7 @@ final class GradescopeCommand extends LabCommand.Base {
     }
 
     private static byte[] withoutLabs(Path root) throws IOException {
-        Map<String, byte[]> files = ProjectLibrary.filesIn(root);
+        Map<String, byte[]> files = ProjectLibrary.readAllFiles(root);
         files.keySet().removeIf(name -> name.startsWith("labs/"));
         return ProjectLibrary.jar(files);
     }

@@ -17,18 +17,20 @@ import java.util.stream.Stream;
 import org.yaml.snakeyaml.LoaderOptions;
 
 /**
- * Gradescope's export of submissions: a folder for each, and a file that says whose they are. Each member of a group has
- * a submission with the group's files.
+ * The submissions in a Gradescope export, which has one folder per submission and a metadata file that names the
+ * submitters. Each member of a group gets a separate submission with the group's files.
  *
- * @param dates when each was handed in, by its id, where that can be read
+ * @param dates the submission times by submission id, without those that cannot be parsed
  */
 record GradescopeExport(List<Submission> submissions, Map<String, Instant> dates) {
     private static final String METADATA = "submission_metadata.yml";
-    /** The file also has the results of all earlier attempts. */
+    /**
+     * The size limit of the metadata file. It is large because the file includes the results of all earlier attempts.
+     */
     private static final int MAX_CHARACTERS = 200_000_000;
 
-    /** Reads an export; null if the directory is none. */
-    static GradescopeExport in(Path directory) throws IOException {
+    /** Reads an export, or returns null if the directory is not a Gradescope export. */
+    static GradescopeExport read(Path directory) throws IOException {
         Path file = directory.resolve(METADATA);
         if (!Files.isRegularFile(file)) {
             return null;
@@ -39,7 +41,7 @@ record GradescopeExport(List<Submission> submissions, Map<String, Instant> dates
         try {
             all = new ObjectMapper(YAMLFactory.builder().loaderOptions(limits).build()).readTree(file.toFile());
         } catch (JacksonException e) {
-            throw new IllegalArgumentException(file + ": " + PlainText.brief(e.getOriginalMessage()), e);
+            throw new IllegalArgumentException(file + ": " + PlainText.truncate(e.getOriginalMessage()), e);
         }
         List<Path> folders;
         try (Stream<Path> entries = Files.list(directory)) {
@@ -52,7 +54,7 @@ record GradescopeExport(List<Submission> submissions, Map<String, Instant> dates
         for (Path folder : folders) {
             String folderName = folder.getFileName().toString();
             JsonNode entry = all.get(folderName);
-            Instant date = date(entry.path(":created_at").asText());
+            Instant date = parseTime(entry.path(":created_at").asText());
             JsonNode students = entry.path(":submitters");
             for (int i = 0; i < Math.max(1, students.size()); i++) {
                 JsonNode student = students.path(i);
@@ -73,7 +75,7 @@ record GradescopeExport(List<Submission> submissions, Map<String, Instant> dates
     }
 
     /** Reads a time as Ruby writes it: {@code 2027-03-31 17:34:00.861687000 Z}. */
-    private static Instant date(String text) {
+    private static Instant parseTime(String text) {
         try {
             return OffsetDateTime.parse(text.replaceFirst(" ", "T").replace(" ", ""))
                     .toInstant();

@@ -7,25 +7,25 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A Java file, split into its tokens. Comments and white space are skipped, in a time that grows with the length of the
- * file and no faster, whatever the file contains.
+ * A Java source file and its tokens. Comments and white space are skipped. Tokenizing takes linear time on any input,
+ * so that a submission cannot stall the grader.
  *
  * @param name the file's path in the submission
  * @param packageName empty for none
  * @param types the names of the top-level types
  * @param nested the names of all types that the file declares, nested ones too
- * @param tokens names, numbers, texts and signs, in their order
+ * @param tokens the identifiers, keywords, literals and symbols, in order
  */
 record JavaSource(
         String name, String text, String packageName, List<String> types, Set<String> nested, List<String> tokens)
         implements SourceFile {
 
-    /** All tokens of one ASCII character: a file may have a million of them. */
-    private static final String[] SIGNS =
+    /** Shared strings for the one-character ASCII tokens, of which a file may contain a million. */
+    private static final String[] ASCII_TOKENS =
             IntStream.range(0, 128).mapToObj(Character::toString).toArray(String[]::new);
 
     static JavaSource of(String name, String text) {
-        List<String> tokens = tokens(text);
+        List<String> tokens = tokenize(text);
         StringBuilder packageName = new StringBuilder();
         List<String> types = new ArrayList<>();
         Set<String> nested = new LinkedHashSet<>();
@@ -45,7 +45,7 @@ record JavaSource(
                     }
                 }
                 case "class", "interface", "enum", "record" -> {
-                    if (i + 1 < tokens.size() && isName(tokens.get(i + 1)) && declares(tokens, i)) {
+                    if (i + 1 < tokens.size() && isName(tokens.get(i + 1)) && startsDeclaration(tokens, i)) {
                         nested.add(tokens.get(i + 1));
                         if (depth == 0) {
                             types.add(tokens.get(i + 1));
@@ -58,24 +58,30 @@ record JavaSource(
         return new JavaSource(name, text, packageName.toString(), List.copyOf(types), nested, tokens);
     }
 
-    /** Whether the word at this place begins a declaration: "record" may also be a name, and "class" end an expression. */
-    private static boolean declares(List<String> tokens, int i) {
+    /**
+     * Returns whether the keyword at this index starts a type declaration. "record" may also be an identifier, and
+     * "class" may be part of a class literal.
+     */
+    private static boolean startsDeclaration(List<String> tokens, int i) {
         boolean member = i > 0 && tokens.get(i - 1).equals(".");
         boolean isRecord = tokens.get(i).equals("record");
         return !member && (!isRecord || (i + 2 < tokens.size() && "(<".contains(tokens.get(i + 2))));
     }
 
-    /** Whether a token is a name or a word of the language. */
+    /** Returns whether a token is an identifier or a keyword. */
     static boolean isName(String token) {
         return Character.isJavaIdentifierStart(token.charAt(0));
     }
 
-    /** Returns the file's name as Java requires it: platforms rename submitted files. */
+    /**
+     * Returns the file name that Java requires, which may differ from {@link #name} because platforms rename submitted
+     * files.
+     */
     String fileName() {
         return (types.isEmpty() ? "package-info" : types.get(0)) + ".java";
     }
 
-    private static List<String> tokens(String text) {
+    private static List<String> tokenize(String text) {
         List<String> tokens = new ArrayList<>();
         int i = 0;
         while (i < text.length()) {
@@ -90,12 +96,12 @@ record JavaSource(
                 }
                 continue;
             } else if (text.startsWith("/*", i)) {
-                i = orEnd(text, text.indexOf("*/", i + 2), 2);
+                i = indexAfterOrEnd(text, text.indexOf("*/", i + 2), 2);
                 continue;
             } else if (text.startsWith("\"\"\"", i)) {
-                end = endOfText(text, i + 3, "\"\"\"", false);
+                end = endOfLiteral(text, i + 3, "\"\"\"", false);
             } else if (c == '"' || c == '\'') {
-                end = endOfText(text, i + 1, String.valueOf(c), true);
+                end = endOfLiteral(text, i + 1, String.valueOf(c), true);
             } else if (Character.isJavaIdentifierPart(c)) {
                 end = i + 1;
                 while (end < text.length() && Character.isJavaIdentifierPart(text.charAt(end))) {
@@ -104,17 +110,17 @@ record JavaSource(
             } else {
                 end = i + 1;
             }
-            tokens.add(end == i + 1 && c < SIGNS.length ? SIGNS[c] : text.substring(i, end));
+            tokens.add(end == i + 1 && c < ASCII_TOKENS.length ? ASCII_TOKENS[c] : text.substring(i, end));
             i = end;
         }
         return tokens;
     }
 
-    private static int orEnd(String text, int found, int length) {
+    private static int indexAfterOrEnd(String text, int found, int length) {
         return found < 0 ? text.length() : found + length;
     }
 
-    private static int endOfText(String text, int from, String quote, boolean oneLine) {
+    private static int endOfLiteral(String text, int from, String quote, boolean oneLine) {
         for (int i = from; i < text.length(); i++) {
             if (text.startsWith(quote, i)) {
                 return i + quote.length();

@@ -33,7 +33,10 @@ import java.util.stream.Stream;
 /** Runs a student's kernel through the tests of a lab. Results depend only on virtual time and counted events. */
 record Judge(Lab lab, KernelFactory kernels) {
     private static final int HIGHEST_ID = 99;
-    /** Far more than a lab needs: a class that answers each message with another one must come to an end. */
+    /**
+     * The event limit of a run. It is far above what any lab needs, and stops solutions that answer every message with
+     * another one.
+     */
     private static final long MAX_EVENTS = 100_000;
 
     /**
@@ -53,13 +56,14 @@ record Judge(Lab lab, KernelFactory kernels) {
         }
 
         /**
-         * Returns the hint of a failed test. Empty after an exception or an endless loop: the reason names the line, and a
-         * hint about the algorithm would mislead. A message to the node itself is an error of the algorithm.
+         * Returns the hint for a failed test. There is none after an exception or an endless loop, because the reason
+         * already names the line and a hint about the algorithm would mislead. Sending a message to oneself counts as a
+         * mistake in the algorithm, so it keeps the hint.
          */
-        String hint(Words words) {
+        String hint(LocalizedTexts texts) {
             boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
             boolean stopped = reason.startsWith("kernel-threw ") || reason.contains(" did not return within ");
-            return stopped && !toItself ? "" : test.hint().in(words.portuguese());
+            return stopped && !toItself ? "" : test.hint().in(texts.portuguese());
         }
     }
 
@@ -67,14 +71,14 @@ record Judge(Lab lab, KernelFactory kernels) {
     Verdict judge(Lab.Test test, long firstSeed) {
         long[] seeds = test.seeds(firstSeed);
         for (int run = 0; run < seeds.length; run++) {
-            Lab.Test now = test.at(seeds[run]);
+            Lab.Test variant = test.forSeed(seeds[run]);
             String reason;
             try {
-                reason = now.search() == null
-                        ? run(now, seeds[run], List.of()).reason()
-                        : search(now, seeds[run]).reason();
+                reason = variant.search() == null
+                        ? run(variant, seeds[run], List.of()).reason()
+                        : search(variant, seeds[run]).reason();
             } catch (ChildJvm.Unfinished e) {
-                if (!e.isEndless()) {
+                if (!e.isCpuLimitExceeded()) {
                     throw e;
                 }
                 reason = e.getMessage();
@@ -87,12 +91,12 @@ record Judge(Lab lab, KernelFactory kernels) {
     }
 
     /** Repeats one run, and writes its trace and a page that shows it. */
-    String show(Lab.Test whole, long seed, Consumer<String> trace, Path page) throws IOException {
-        Lab.Test test = whole.at(seed);
+    String replay(Lab.Test definition, long seed, Consumer<String> trace, Path page) throws IOException {
+        Lab.Test test = definition.forSeed(seed);
         if (test.search() != null) {
             Files.deleteIfExists(page);
-            Searched searched = search(test, seed);
-            searched.search().show(test.name().en(), trace, page);
+            SearchOutcome searched = search(test, seed);
+            searched.search().showCounterexample(test.name().en(), trace, page);
             return searched.reason();
         }
         try (ViewFiles files = new ViewFiles(scenario(test, seed), page, null)) {
@@ -104,22 +108,25 @@ record Judge(Lab lab, KernelFactory kernels) {
         }
     }
 
-    /** Simulates a run without judging it. */
-    void rehearse(Lab.Test test, long seed) {
+    /**
+     * Simulates a run without evaluating it. The student's JVM does this so that the grader can replay the reported
+     * effects.
+     */
+    void simulate(Lab.Test test, long seed) {
         run(test, seed, List.of());
     }
 
-    /** A run or a search that has ended, and why it failed; null if it passed. */
+    /** The outcome of a run, with the reason why it failed, or null if it passed. */
     private record Run(ScenarioRun.Outcome outcome, String reason) {}
 
-    private record Searched(SalesSearch search, String reason) {}
+    private record SearchOutcome(SalesSearch search, String reason) {}
 
-    private Searched search(Lab.Test test, long seed) {
+    private SearchOutcome search(Lab.Test test, long seed) {
         kernels.begin(lab, test, seed);
         SalesSearch search = new SalesSearch(kernels, scenario(test, seed), test.search());
         String reason = search.run();
         kernels.end();
-        return new Searched(search, reason);
+        return new SearchOutcome(search, reason);
     }
 
     private Run run(Lab.Test test, long seed, List<Checker> watchers) {
@@ -127,35 +134,38 @@ record Judge(Lab lab, KernelFactory kernels) {
         StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
         Scenario scenario = scenario(test, seed);
         List<Checker> all = new ArrayList<>(watchers);
-        all.add(new FollowCheck(lab.follows(), scenario.cluster()));
+        all.add(new FollowedLeaderCheck(lab.follows(), scenario.cluster()));
         all.addAll(List.of(system.successorCheck, system.clients));
         ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
         kernels.end();
-        String reason = reason(test, outcome, system.world);
-        return new Run(outcome, reason == null ? system.clients.missing() : reason);
+        String reason = findFailure(test, outcome, system.world);
+        return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
     }
 
     private Scenario scenario(Lab.Test test, long seed) {
         List<ScenarioSetting> settings = new ArrayList<>();
-        test.settings().forEach(each -> settings.add(inTurn(each, seed)));
+        test.settings().forEach(each -> settings.add(pickAlternative(each, seed)));
         settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
         Scenario scenario = test.scenario(seed).scenario(settings);
         if (test.randomIds()) {
             settings.add(new ScenarioSetting(
-                    "cluster.ids", ids(scenario.cluster().ids().size(), seed).toString()));
+                    "cluster.ids",
+                    randomIds(scenario.cluster().ids().size(), seed).toString()));
             scenario = test.scenario(seed).scenario(settings);
         }
         return scenario.withSeed(seed);
     }
 
-    /** Returns one of the values of a setting such as {@code nodes=1|3}: runs take turns. */
-    private static ScenarioSetting inTurn(ScenarioSetting setting, long seed) {
+    /**
+     * Picks one alternative of a setting such as {@code nodes=1|3}. Consecutive seeds cycle through the alternatives.
+     */
+    private static ScenarioSetting pickAlternative(ScenarioSetting setting, long seed) {
         String[] values = setting.value().split("\\|");
         return new ScenarioSetting(setting.key(), values[(int) Math.floorMod(seed - 1, (long) values.length)]);
     }
 
     /** Returns distinct random ids in random order. */
-    private static List<Integer> ids(int count, long seed) {
+    private static List<Integer> randomIds(int count, long seed) {
         Random random = new Random(seed);
         return Stream.generate(() -> 1 + random.nextInt(Math.max(HIGHEST_ID, 2 * count)))
                 .distinct()
@@ -164,7 +174,7 @@ record Judge(Lab lab, KernelFactory kernels) {
     }
 
     /** Returns why a run failed; null if it passed. */
-    private static String reason(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
+    private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
         if (!outcome.held()) {
             return outcome.firstFailure();
         }
@@ -186,7 +196,7 @@ record Judge(Lab lab, KernelFactory kernels) {
         if (test.messages() >= 0 && sent > test.messages()) {
             return "messages: " + sent + " were sent, and " + test.messages() + " are enough";
         }
-        // the streams of a node's timers with a range, and of its own choices
+        // These labels mark the random draws of a timer with a range and of host.choose.
         if (test.draws()
                 && outcome.choices().recording().labels().stream()
                         .noneMatch(label -> label.matches("node/\\d+/(timer|" + LeaderView.PART + "/.*)"))) {
@@ -201,11 +211,11 @@ record Judge(Lab lab, KernelFactory kernels) {
         private final SimulatedAlgorithm algorithm = new PaperAlgorithm(
                 "class:" + lab.kernel(),
                 lab.title().en(),
-                // applies only to kernels with terms; a lead without a term has the term 0
+                // This check applies only to kernels with terms; the others always report term 0.
                 Map.of("one-leader-per-term", Set.of()),
                 false,
                 true,
-                place -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(place) : place));
+                setting -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(setting) : setting));
 
         private final SalesClients clients;
         private World world;

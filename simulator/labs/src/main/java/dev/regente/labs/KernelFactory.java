@@ -20,8 +20,8 @@ interface KernelFactory {
      */
     default void end() {}
 
-    /** Returns what the runs so far have shown that the student should know, though it fails none of them. */
-    default List<String> warnings(Words words) {
+    /** Returns warnings for the student from the runs so far. They do not fail any test. */
+    default List<String> warnings(LocalizedTexts texts) {
         return List.of();
     }
 }

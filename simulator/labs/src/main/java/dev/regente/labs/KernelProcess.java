@@ -17,11 +17,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
 
 /**
- * Runs a student's class in a {@link ChildJvm}, which is started again after it has ended. The kernels created here
- * repeat the effects of the student's kernels; {@link KernelHost} says how.
+ * Runs a student's class in a {@link ChildJvm}, and restarts that JVM if it has exited. The kernels created here are
+ * proxies that replay the effects of the student's kernels. {@link KernelMain} describes the protocol.
  */
 final class KernelProcess implements KernelFactory, AutoCloseable {
-    /** More messages than any election needs; the grader must not run out of memory. */
+    /**
+     * The message limit of a run. It is above what any election needs, and keeps the grader from running out of memory.
+     */
     private static final int MAX_SENT = 500_000;
 
     private final Program program;
@@ -30,7 +32,9 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
     private final long maxSeconds;
     private ChildJvm jvm;
     private Wire wire;
-    private boolean rehearsed;
+    /** Whether the child JVM simulates the current run, so that this JVM only replays its effects. */
+    private boolean childSimulates;
+
     private boolean ended;
     private ChildJvm.Unfinished failure;
     private int kernels;
@@ -43,7 +47,9 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         this.maxSeconds = maxSeconds;
     }
 
-    /** Runs an exchange. Once the process has ended, each one fails, which ends the run. */
+    /**
+     * Performs an exchange with the child JVM. After that JVM has exited, every exchange throws, which aborts the run.
+     */
     private <T> T exchange(Supplier<T> exchange) {
         if (failure != null) {
             throw failure;
@@ -51,7 +57,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         try {
             return exchange.get();
         } catch (UncheckedIOException e) {
-            failure = jvm == null ? ChildJvm.ended(e.getCause()) : jvm.failure(e.getCause());
+            failure = jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
             close();
             throw failure;
         }
@@ -63,54 +69,61 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         kernels = 0;
         sent = 0;
         ended = false;
-        rehearsed = !test.hidden() && test.search() == null;
+        childSimulates = !test.hidden() && test.search() == null;
         exchange(() -> {
             if (jvm == null) {
-                jvm = new ChildJvm(sandbox, KernelHost.class);
-                jvm.endAfter(maxSeconds, timer);
+                jvm = new ChildJvm(sandbox, KernelMain.class);
+                jvm.killAfter(maxSeconds, timer);
                 wire = jvm.wire();
-                program.write(Op.LOAD.write(wire));
+                program.write(Opcode.LOAD.write(wire));
             }
-            if (rehearsed) {
-                Op.REHEARSE.write(wire).record(lab.only(test)).number(seed).flush();
+            if (childSimulates) {
+                Opcode.SIMULATE
+                        .write(wire)
+                        .writeRecord(lab.withOnlyTest(test))
+                        .writeLong(seed)
+                        .flush();
             } else {
-                Op.BEGIN.write(wire).flag(test.search() != null);
+                Opcode.BEGIN.write(wire).writeBoolean(test.search() != null);
             }
             return null;
         });
     }
 
-    /** Skips what the process reports after the run has ended, such as effects that an error made void. */
+    /** Discards whatever the child JVM still reports after the run has ended, such as effects that follow an error. */
     @Override
     public void end() {
         exchange(() -> {
-            while (rehearsed && !ended) {
-                skip(Op.read(wire));
+            while (childSimulates && !ended) {
+                skip(Opcode.read(wire));
             }
             return null;
         });
     }
 
-    private void skip(Op op) {
+    private void skip(Opcode op) {
         switch (op) {
             case END -> ended = true;
             case CALL -> {
-                wire.number();
-                wire.number();
+                wire.readLong();
+                wire.readLong();
             }
-            case STATE -> wire.value();
+            case STATE -> wire.readValue();
             case DONE -> {}
-            case THREW -> thrown();
+            case THREW -> readException();
             default -> apply(op, null);
         }
     }
 
-    /** Reads the effects of a step until its end, and applies them. After an error the other effects are void. */
-    private Value finish(Host<Sent> host) {
+    /**
+     * Reads and applies the effects of one step. Effects after an error are discarded. Returns the saved state, if the
+     * step reported one.
+     */
+    private Value applyEffects(Host<Sent> host) {
         RuntimeException error = null;
         Value state = null;
         while (true) {
-            Op op = Op.read(wire);
+            Opcode op = Opcode.read(wire);
             switch (op) {
                 case DONE -> {
                     if (error != null) {
@@ -118,14 +131,14 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                     }
                     return state;
                 }
-                case THREW -> throw error == null ? thrown() : error;
-                case STATE -> state = wire.value();
+                case THREW -> throw error == null ? readException() : error;
+                case STATE -> state = wire.readValue();
                 default -> {
                     try {
                         apply(op, error == null ? host : null);
                     } catch (IllegalArgumentException | IllegalStateException e) { // such as a message to itself
                         error = StudentException.of(e);
-                        if (!rehearsed && (op == Op.PERSIST || op == Op.CHOOSE)) {
+                        if (!childSimulates && (op == Opcode.PERSIST || op == Opcode.CHOOSE)) {
                             answer(0);
                         }
                     }
@@ -134,22 +147,23 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    private StudentException thrown() {
-        String text = wire.text();
-        return wire.flag()
+    private StudentException readException() {
+        String text = wire.readString();
+        return wire.readBoolean()
                 ? new StudentException(
-                        text, new StackTraceElement(wire.text(), wire.text(), wire.text(), wire.integer()))
+                        text,
+                        new StackTraceElement(wire.readString(), wire.readString(), wire.readString(), wire.readInt()))
                 : new StudentException(text);
     }
 
     /** Reads an effect and applies it, unless the host is null. */
-    private void apply(Op op, Host<Sent> host) {
+    private void apply(Opcode op, Host<Sent> host) {
         switch (op) {
             case SEND -> {
-                int to = wire.integer();
+                int to = wire.readInt();
                 sent++;
                 Sent message = new Sent(
-                        wire.integer(), wire.text(), wire.constant(CountedMessage.Purpose.class), wire.integer());
+                        wire.readInt(), wire.readString(), wire.readEnum(CountedMessage.Purpose.class), wire.readInt());
                 if (host != null) {
                     if (sent > MAX_SENT) {
                         throw new IllegalStateException("more than " + MAX_SENT + " messages in one run");
@@ -158,59 +172,59 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
                 }
             }
             case START_TIMER -> {
-                String name = wire.text();
-                long atLeast = wire.number();
-                long atMost = wire.number();
+                String name = wire.readString();
+                long atLeast = wire.readLong();
+                long atMost = wire.readLong();
                 if (host != null) {
                     host.startTimer(name, atLeast, atMost);
                 }
             }
             case STOP_TIMER -> {
-                String name = wire.text();
+                String name = wire.readString();
                 if (host != null) {
                     host.stopTimer(name);
                 }
             }
             case PERSIST -> {
-                String store = wire.text();
-                Value record = wire.value();
+                String store = wire.readString();
+                Value record = wire.readValue();
                 answer(host == null ? 0 : host.persist(store, record));
             }
             case CHOOSE -> {
-                String label = wire.text();
-                int n = wire.integer();
+                String label = wire.readString();
+                int n = wire.readInt();
                 answer(host == null ? 0 : host.choose(label, n));
             }
             case PUBLISH -> {
-                var notice = Notices.read(wire);
+                var notice = NoticeCodec.read(wire);
                 if (host != null) {
                     host.publish(notice);
                 }
             }
             case EXPLAIN -> {
-                String key = wire.text();
+                String key = wire.readString();
                 if (host != null) {
                     host.explain(Explanation.of(key));
                 }
             }
-            default -> throw Wire.broken("not an effect: " + op);
+            default -> throw Wire.protocolError("not an effect: " + op);
         }
     }
 
     private void answer(long answer) {
-        if (!rehearsed) {
-            Op.ANSWER.write(wire).number(answer).flush();
+        if (!childSimulates) {
+            Opcode.ANSWER.write(wire).writeLong(answer).flush();
         }
     }
 
     @Override
     public Kernel<?> kernel(Setting setting) {
         return exchange(() -> {
-            if (!rehearsed) {
-                Op.CREATE.write(wire).record(setting).flush();
+            if (!childSimulates) {
+                Opcode.CREATE.write(wire).writeRecord(setting).flush();
             }
-            finish(null);
-            return new Remote(kernels++);
+            applyEffects(null);
+            return new KernelProxy(kernels++);
         });
     }
 
@@ -222,7 +236,7 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    /** A message of the student's JVM, represented here by its number. */
+    /** A handle for a message. The message itself stays in the student's JVM. */
     private record Sent(int number, String type, CountedMessage.Purpose purpose, int ids) implements CountedMessage {
         @Override
         public String toString() {
@@ -230,65 +244,68 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         }
     }
 
-    /** The local representative of a kernel in the student's JVM. */
-    private final class Remote implements Kernel<Sent> {
+    /** A proxy for a kernel in the student's JVM. */
+    private final class KernelProxy implements Kernel<Sent> {
         private final int number;
 
-        Remote(int number) {
+        KernelProxy(int number) {
             this.number = number;
         }
 
         @Override
         public void on(Event<Sent> event, Host<Sent> host) {
             exchange(() -> {
-                if (rehearsed) {
+                if (childSimulates) {
                     expectCall(host.now());
                 } else {
-                    Op.EVENT.write(wire).number(number).number(host.now());
+                    Opcode.EVENT.write(wire).writeLong(number).writeLong(host.now());
                     write(event);
                     wire.flush();
                 }
-                return finish(host);
+                return applyEffects(host);
             });
         }
 
-        /** The rehearsed run must have had the same event, or the process has tampered with it. */
+        /**
+         * Verifies that the child JVM's simulation had the same event. A mismatch means that the submission has
+         * tampered with the run.
+         */
         private void expectCall(long now) {
-            Op op = ended ? Op.END : Op.read(wire);
-            if (op == Op.THREW) {
-                throw thrown();
-            } else if (op == Op.END) {
+            Opcode op = ended ? Opcode.END : Opcode.read(wire);
+            if (op == Opcode.THREW) {
+                throw readException();
+            } else if (op == Opcode.END) {
                 ended = true;
                 throw new StudentException("its run ended before");
-            } else if (op != Op.CALL || wire.integer() != number || wire.number() != now) {
-                throw Wire.broken("its run was another one");
+            } else if (op != Opcode.CALL || wire.readInt() != number || wire.readLong() != now) {
+                throw Wire.protocolError("its run was another one");
             }
         }
 
         private void write(Event<Sent> event) {
             if (event instanceof Event.Started<Sent> started) {
                 Map<String, List<Value>> stores = started.restored().stores();
-                wire.text("started").number(stores.size());
+                wire.writeString("started").writeLong(stores.size());
                 for (Map.Entry<String, List<Value>> store : stores.entrySet()) {
-                    wire.text(store.getKey()).value(new Value.Seq(new ArrayList<>(store.getValue())));
+                    wire.writeString(store.getKey()).writeValue(new Value.Seq(new ArrayList<>(store.getValue())));
                 }
-                wire.number(started.identity());
+                wire.writeLong(started.identity());
             } else if (event instanceof Event.Received<Sent> received) {
-                wire.text("received")
-                        .number(received.from().number())
-                        .number(received.message().number());
+                wire.writeString("received")
+                        .writeLong(received.from().number())
+                        .writeLong(received.message().number());
             } else if (event instanceof Event.TimerFired<Sent> fired) {
-                wire.text("timer").text(fired.timer());
+                wire.writeString("timer").writeString(fired.timer());
             } else if (event instanceof Event.Durable<Sent> durable) {
-                wire.text("durable").number(durable.ticket());
+                wire.writeString("durable").writeLong(durable.ticket());
             } else if (event instanceof Event.PersistFailed<Sent> failed) {
-                wire.text("failed").number(failed.ticket()).text(failed.reason());
+                wire.writeString("failed").writeLong(failed.ticket()).writeString(failed.reason());
             } else if (event instanceof Event.LinkUp<Sent> up) {
-                wire.text("up").number(up.peer().number());
+                wire.writeString("up").writeLong(up.peer().number());
             } else if (event instanceof Event.LinkDown<Sent> down) {
-                wire.text("down").number(down.peer().number());
+                wire.writeString("down").writeLong(down.peer().number());
             } else if (event instanceof Event.Asked<Sent> asked && asked.ask() instanceof Sale sale) {
-                wire.text("sale").text(sale.id());
+                wire.writeString("sale").writeString(sale.id());
             } else {
                 throw new IllegalArgumentException("labs ask kernels only for sales: " + event);
             }
@@ -297,20 +314,24 @@ final class KernelProcess implements KernelFactory, AutoCloseable {
         @Override
         public Value save() {
             return exchange(() -> {
-                if (!rehearsed) {
-                    Op.SAVE.write(wire).number(number).flush();
+                if (!childSimulates) {
+                    Opcode.SAVE.write(wire).writeLong(number).flush();
                 }
-                return finish(null);
+                return applyEffects(null);
             });
         }
 
         @Override
         public void restore(Value state) {
             exchange(() -> {
-                if (!rehearsed) {
-                    Op.RESTORE.write(wire).number(number).value(state).flush();
+                if (!childSimulates) {
+                    Opcode.RESTORE
+                            .write(wire)
+                            .writeLong(number)
+                            .writeValue(state)
+                            .flush();
                 }
-                return finish(null);
+                return applyEffects(null);
             });
         }
     }

@@ -24,11 +24,20 @@ import java.util.stream.LongStream;
  * @param name the name of its directory
  * @param kernel the simple name of the class that the student writes
  * @param successorOnly whether a node knows only itself and its successor, as on a ring
- * @param follows whom a node may follow at any moment of a run
+ * @param follows the rule for which leader a node may follow at any moment of a run
  */
-record Lab(String name, Text title, String kernel, boolean successorOnly, FollowCheck.Rule follows, List<Test> tests) {
+record Lab(
+        String name,
+        Text title,
+        String kernel,
+        boolean successorOnly,
+        FollowedLeaderCheck.Rule follows,
+        List<Test> tests) {
     private static final int MAX_RUNS = 10_000;
-    /** The seed of a test's first fixed run, whatever the secret. It follows those of {@code lab test}. */
+    /**
+     * The seed of a test's first fixed run. It does not depend on the secret, and is above all seeds that {@code lab
+     * test} uses.
+     */
     private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
 
     private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "follows", "tests");
@@ -68,10 +77,13 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         LOWEST
     }
 
-    /** A search of all orders of events within these bounds, which ends after about this many states. */
+    /** An exhaustive search of event orders within {@code bounds}, which stops after about {@code states} states. */
     record Search(long states, Bounds bounds) {}
 
-    /** One run of a scenario that is built to show a defect. The settings and limits of its test do not apply. */
+    /**
+     * A single run of a hand-written scenario that exposes a particular mistake. It does not inherit the settings and
+     * limits of its test.
+     */
     record Fixed(ScenarioSource scenario, List<ScenarioSetting> settings, List<String> sales) {}
 
     /**
@@ -80,11 +92,11 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
      * @param hint explains a failure
      * @param randomIds whether each run draws the ids of its nodes, so that no node can know the highest without asking
      * @param draws whether the nodes must make a random choice in each run
-     * @param messages the most messages per run, without heartbeats; below zero for any number
+     * @param messages the maximum number of messages per run, not counting heartbeats; negative for no limit
      * @param sales when clients send sales, as {@link SalesClients.Order} reads it
      * @param search null for a test with seeded runs
      * @param hidden whether only the teacher runs it
-     * @param fixed follow the other runs
+     * @param fixed the hand-written runs, which are executed after the seeded ones
      */
     record Test(
             int number,
@@ -111,8 +123,11 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
                     .toArray();
         }
 
-        /** Returns the test that judges the run with this seed: this one, unless the run is a fixed one. */
-        Test at(long seed) {
+        /**
+         * Returns the test definition that applies to the run with this seed: this test, or a derived one for a fixed
+         * run.
+         */
+        Test forSeed(long seed) {
             if (seed < FIRST_FIXED_SEED || seed >= FIRST_FIXED_SEED + fixed.size()) {
                 return this;
             }
@@ -134,16 +149,29 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
                     hidden,
                     List.of());
         }
-        /** Returns the scenario of the run with this seed: runs take turns. */
+        /** Returns the scenario of the run with this seed. Consecutive seeds cycle through the scenarios. */
         ScenarioSource scenario(long seed) {
             return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
         }
 
         /** Returns a copy with another hint and other points. */
-        Test with(Text otherHint, int worth) {
+        Test with(Text otherHint, int otherPoints) {
             return new Test(
-                    number, name, otherHint, worth, scenarios, settings, runs, randomIds, draws, leader, messages,
-                    sales, search, hidden, fixed);
+                    number,
+                    name,
+                    otherHint,
+                    otherPoints,
+                    scenarios,
+                    settings,
+                    runs,
+                    randomIds,
+                    draws,
+                    leader,
+                    messages,
+                    sales,
+                    search,
+                    hidden,
+                    fixed);
         }
     }
 
@@ -159,7 +187,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
     }
 
     /** Returns this lab with hints that name the methods of the Python package. */
-    Lab inPython() {
+    Lab withPythonHints() {
         return withTests(test -> test.with(
                 new Text(
                         PythonProject.hint(test.hint().en()),
@@ -179,8 +207,8 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         return tests.stream().mapToInt(Test::points).sum();
     }
 
-    /** Returns this lab without its other tests, which may be hidden. */
-    Lab only(Test test) {
+    /** Returns a copy that contains only this test, so that hidden tests are never sent to a submission's JVM. */
+    Lab withOnlyTest(Test test) {
         return with(List.of(test));
     }
 
@@ -190,89 +218,90 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
      * @throws ScenarioException with the place and the reason if a value is wrong
      */
     static Lab read(LabFiles files) throws IOException {
-        String place = files.name() + "/lab.yaml";
+        String location = files.name() + "/lab.yaml";
         JsonNode root;
         try {
             root = new ObjectMapper(new YAMLFactory()).readTree(files.text("lab.yaml"));
         } catch (com.fasterxml.jackson.core.JacksonException e) {
-            throw new ScenarioException(place + ", line "
+            throw new ScenarioException(location + ", line "
                     + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
         }
-        checkKeys(place, root, KEYS);
+        checkKeys(location, root, KEYS);
         List<Test> tests = new ArrayList<>();
         // hidden tests come last, so that the others have the same numbers for students and teachers
         for (boolean hidden : new boolean[] {false, true}) {
             for (JsonNode test : root.path("tests")) {
                 if (test.path("hidden").asBoolean() == hidden) {
-                    tests.add(test(files, place + ", test " + (tests.size() + 1), test, tests.size() + 1));
+                    tests.add(parseTest(files, location + ", test " + (tests.size() + 1), test, tests.size() + 1));
                 }
             }
         }
         if (tests.isEmpty()) {
-            throw new ScenarioException(place + ": there are no tests");
+            throw new ScenarioException(location + ": there are no tests");
         }
         String kernel = root.path("kernel").asText();
         if (!kernel.matches("[A-Z][A-Za-z0-9]*")) {
             throw new ScenarioException(
-                    place + ": kernel is the name of a class, such as Ring, not \"" + kernel + "\"");
+                    location + ": kernel is the name of a class, such as Ring, not \"" + kernel + "\"");
         }
         String knows = root.path("knows").asText("all");
-        String follows = choice(
-                place, "follows", root.path("follows").asText("any"), "any", "leader", "winner", "heard", "trusted");
+        String follows = requireOneOf(
+                location, "follows", root.path("follows").asText("any"), "any", "leader", "winner", "heard", "trusted");
         return new Lab(
                 files.name(),
-                text(place, root, "title"),
+                parseText(location, root, "title"),
                 kernel,
-                choice(place, "knows", knows, "all", "successor").equals("successor"),
-                FollowCheck.Rule.valueOf(follows.toUpperCase(Locale.ROOT)),
+                requireOneOf(location, "knows", knows, "all", "successor").equals("successor"),
+                FollowedLeaderCheck.Rule.valueOf(follows.toUpperCase(Locale.ROOT)),
                 List.copyOf(tests));
     }
 
-    private static Test test(LabFiles files, String place, JsonNode node, int number) throws IOException {
-        checkKeys(place, node, TEST_KEYS);
+    private static Test parseTest(LabFiles files, String location, JsonNode node, int number) throws IOException {
+        checkKeys(location, node, TEST_KEYS);
         List<ScenarioSource> scenarios = new ArrayList<>();
-        for (String file : scenariosInTurn(node)) {
+        for (String file : seededScenarioFiles(node)) {
             scenarios.add(scenario(files, file));
         }
         List<Fixed> fixed = new ArrayList<>();
         if (node.has("fixed") && !node.get("fixed").isArray()) {
             throw new ScenarioException(
-                    place + ": fixed is a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
+                    location + ": fixed is a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
         }
         for (JsonNode run : node.path("fixed")) {
-            checkKeys(place + ", fixed", run, Set.of("scenario", "set", "sales"));
-            fixed.add(new Fixed(scenario(files, fixedFile(run)), settings(run), sales(place, run.path("sales"))));
+            checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
+            fixed.add(new Fixed(
+                    scenario(files, fixedFile(run)), parseSettings(run), parseSales(location, run.path("sales"))));
         }
         int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
-            throw new ScenarioException(place + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
+            throw new ScenarioException(location + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
         }
         String leader = node.path("leader").asText("");
         return new Test(
                 number,
-                text(place, node, "name"),
-                node.has("hint") ? text(place, node, "hint") : new Text("", ""),
+                parseText(location, node, "name"),
+                node.has("hint") ? parseText(location, node, "hint") : new Text("", ""),
                 node.path("points").asInt(1),
                 List.copyOf(scenarios),
-                settings(node),
+                parseSettings(node),
                 runs,
-                choice(place, "ids", node.path("ids").asText("given"), "given", "random")
+                requireOneOf(location, "ids", node.path("ids").asText("given"), "given", "random")
                         .equals("random"),
                 node.path("draws").asBoolean(),
-                switch (choice(place, "leader", leader, "", "agreed", "highest", "lowest")) {
+                switch (requireOneOf(location, "leader", leader, "", "agreed", "highest", "lowest")) {
                     case "agreed" -> Leader.AGREED;
                     case "highest" -> Leader.HIGHEST;
                     case "lowest" -> Leader.LOWEST;
                     default -> Leader.NOT_ASKED;
                 },
                 node.path("messages").asLong(-1),
-                sales(place, node.path("sales")),
-                node.has("search") ? search(place, node.get("search")) : null,
+                parseSales(location, node.path("sales")),
+                node.has("search") ? parseSearch(location, node.get("search")) : null,
                 node.path("hidden").asBoolean(),
                 List.copyOf(fixed));
     }
 
-    private static List<ScenarioSetting> settings(JsonNode node) {
+    private static List<ScenarioSetting> parseSettings(JsonNode node) {
         List<ScenarioSetting> settings = new ArrayList<>();
         node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
         return List.copyOf(settings);
@@ -284,7 +313,7 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
 
     /** Returns the names of the scenario files of a test in a {@code lab.yaml}. */
     static List<String> scenarioFiles(JsonNode test) {
-        List<String> names = new ArrayList<>(scenariosInTurn(test));
+        List<String> names = new ArrayList<>(seededScenarioFiles(test));
         test.path("fixed").forEach(run -> names.add(fixedFile(run)));
         return names;
     }
@@ -293,32 +322,32 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         return run.isObject() ? run.path("scenario").asText("scenario.yaml") : run.asText();
     }
 
-    private static List<String> scenariosInTurn(JsonNode test) {
+    private static List<String> seededScenarioFiles(JsonNode test) {
         List<String> names = new ArrayList<>();
         test.path("scenario").forEach(each -> names.add(each.asText()));
         return names.isEmpty() ? List.of(test.path("scenario").asText("scenario.yaml")) : names;
     }
 
-    private static List<String> sales(String place, JsonNode node) {
+    private static List<String> parseSales(String location, JsonNode node) {
         if (!node.isMissingNode() && (!node.isArray() || node.size() > Ledger.MAX_SALES)) {
             throw new ScenarioException(
-                    place + ": sales is a list of at most " + Ledger.MAX_SALES + " times, such as [1s, 2s to 3]");
+                    location + ": sales is a list of at most " + Ledger.MAX_SALES + " times, such as [1s, 2s to 3]");
         }
         List<String> sales = new ArrayList<>();
         node.forEach(each -> sales.add(each.asText()));
         try {
             sales.forEach(SalesClients.Order::parse);
         } catch (IllegalArgumentException e) {
-            throw new ScenarioException(place + ": " + e.getMessage());
+            throw new ScenarioException(location + ": " + e.getMessage());
         }
         return List.copyOf(sales);
     }
 
-    private static Search search(String place, JsonNode node) {
+    private static Search parseSearch(String location, JsonNode node) {
         long states = node.path("states").asLong();
         if (states < 1 || states > MAX_STATES) {
-            throw new ScenarioException(
-                    place + ": a search has from 1 to " + MAX_STATES + " states, such as { states: 20000, timers: 2 }");
+            throw new ScenarioException(location + ": a search has from 1 to " + MAX_STATES
+                    + " states, such as { states: 20000, timers: 2 }");
         }
         List<String> bounds = new ArrayList<>();
         node.fieldNames().forEachRemaining(key -> {
@@ -329,34 +358,34 @@ record Lab(String name, Text title, String kernel, boolean successorOnly, Follow
         try {
             return new Search(states, Bounds.parse(String.join(" ", bounds)));
         } catch (IllegalArgumentException e) {
-            throw new ScenarioException(place + ": " + e.getMessage());
+            throw new ScenarioException(location + ": " + e.getMessage());
         }
     }
 
-    /** Reads one text for both languages, or one for each. */
-    private static Text text(String place, JsonNode node, String key) {
+    /** Reads a text that is given either once for both languages, or separately for {@code en} and {@code pt}. */
+    private static Text parseText(String location, JsonNode node, String key) {
         JsonNode text = node.path(key);
         if (text.isTextual()) {
             return new Text(text.asText(), text.asText());
         } else if (text.path("en").isTextual() && text.path("pt").isTextual()) {
             return new Text(text.get("en").asText(), text.get("pt").asText());
         }
-        throw new ScenarioException(place + ": " + key + " is a text, or { en: ..., pt: ... }");
+        throw new ScenarioException(location + ": " + key + " is a text, or { en: ..., pt: ... }");
     }
 
-    private static String choice(String place, String key, String value, String... allowed) {
+    private static String requireOneOf(String location, String key, String value, String... allowed) {
         if (!List.of(allowed).contains(value)) {
             throw new ScenarioException(
-                    place + ": " + key + " is one of " + List.of(allowed) + ", not \"" + value + "\"");
+                    location + ": " + key + " is one of " + List.of(allowed) + ", not \"" + value + "\"");
         }
         return value;
     }
 
-    private static void checkKeys(String place, JsonNode node, Set<String> keys) {
+    private static void checkKeys(String location, JsonNode node, Set<String> keys) {
         for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!keys.contains(name)) {
-                throw new ScenarioException(place + ": there is no key \"" + name + "\"; there is "
+                throw new ScenarioException(location + ": there is no key \"" + name + "\"; there is "
                         + keys.stream().sorted().toList());
             }
         }

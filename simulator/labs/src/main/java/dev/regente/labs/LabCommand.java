@@ -15,7 +15,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code lab}: assignments that grade themselves. */
+/** {@code lab}: the commands that create, test and grade programming assignments. */
 @Command(
         name = "lab",
         description = "Makes, tests and grades assignments: elections that students write.",
@@ -35,7 +35,7 @@ public final class LabCommand implements Callable<Integer> {
     /** Exit code: a test failed, or a submission has no grade. */
     static final int FAILED = 1;
     /** Exit code: the command line or a file is wrong. */
-    static final int WRONG = 2;
+    static final int USAGE_ERROR = 2;
 
     @Spec
     private CommandSpec spec;
@@ -43,7 +43,7 @@ public final class LabCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         spec.commandLine().usage(spec.commandLine().getErr());
-        return WRONG;
+        return USAGE_ERROR;
     }
 
     /** The option and the error handling that all commands share. */
@@ -58,15 +58,15 @@ public final class LabCommand implements Callable<Integer> {
         @Override
         public final Integer call() {
             PrintWriter out = spec.commandLine().getOut();
-            Words words = Words.in(language);
+            LocalizedTexts texts = LocalizedTexts.forLanguage(language);
             try {
-                int status = run(words, out);
+                int status = run(texts, out);
                 out.flush();
                 return status;
             } catch (ScenarioException | IllegalArgumentException e) {
-                throw new CommandLine.ParameterException(spec.commandLine(), words.reason(e.getMessage()), e);
+                throw new CommandLine.ParameterException(spec.commandLine(), texts.translate(e.getMessage()), e);
             } catch (Program.Unusable | HandlerWatch.NoReturn e) {
-                out.println(words.reason(e.getMessage()));
+                out.println(texts.translate(e.getMessage()));
                 out.flush();
                 return FAILED;
             } catch (IOException | UncheckedIOException e) {
@@ -77,7 +77,7 @@ public final class LabCommand implements Callable<Integer> {
             }
         }
 
-        /** Returns a command to copy, whose output is in the language that the user chose for this one. */
+        /** Returns a command line for the user to copy, including the {@code --lang} option of the current command. */
         final String command(String... parts) {
             List<String> all = new ArrayList<>(List.of(parts));
             if (language != null) {
@@ -91,17 +91,18 @@ public final class LabCommand implements Callable<Integer> {
             return spec.commandLine().getErr();
         }
 
-        abstract int run(Words words, PrintWriter out) throws IOException, InterruptedException, Program.Unusable;
+        abstract int run(LocalizedTexts texts, PrintWriter out)
+                throws IOException, InterruptedException, Program.Unusable;
     }
 
     /** {@code lab list}: lists the bundled labs. */
     @Command(name = "list", description = "Lists the labs that come with this program.")
     static final class ListCommand extends Base {
         @Override
-        int run(Words words, PrintWriter out) throws IOException {
+        int run(LocalizedTexts texts, PrintWriter out) throws IOException {
             for (String name : LabFiles.BUNDLED) {
                 Lab lab = Lab.read(LabFiles.find(name));
-                out.printf("%-10s %3d  %s%n", name, lab.points(), lab.title().in(words.portuguese()));
+                out.printf("%-10s %3d  %s%n", name, lab.points(), lab.title().in(texts.portuguese()));
             }
             return PASSED;
         }

@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 /**
  * The files of a lab, in a directory or bundled with this program.
  *
- * @param name of the lab
+ * @param name the name of the lab
  * @param directory null for a bundled lab
  */
 record LabFiles(String name, Path directory) {
@@ -64,17 +64,17 @@ record LabFiles(String name, Path directory) {
         return read(file).orElseThrow(() -> new ScenarioException("the lab " + name + " has no file " + file));
     }
 
-    /** Returns the class that the student starts with. If it exists only in English, its comments are translated. */
-    String starter(String kernel, Words words) throws IOException {
+    /** Returns the source of the starter class. If it exists only in English, its comments are translated. */
+    String starter(String kernel, LocalizedTexts texts) throws IOException {
         String file = "/" + kernel + ".java";
-        Optional<String> portuguese = words.portuguese() ? read("pt" + file) : Optional.empty();
+        Optional<String> portuguese = texts.portuguese() ? read("pt" + file) : Optional.empty();
         return portuguese.isPresent()
                 ? portuguese.get()
                 : COMMENT.matcher(text("en" + file))
-                        .replaceAll(comment -> Matcher.quoteReplacement(words.reason(comment.group())));
+                        .replaceAll(comment -> Matcher.quoteReplacement(texts.translate(comment.group())));
     }
 
-    /** Returns the class that students start with, in Java and Python, and in English and Portuguese. */
+    /** Returns all variants of the starter class: Java and Python, English and Portuguese. */
     List<SourceFile> starters(String kernel) throws IOException {
         String name = kernel + ".java";
         List<SourceFile> starters = new ArrayList<>(List.of(JavaSource.of(name, text("en/" + name))));
@@ -86,9 +86,9 @@ record LabFiles(String name, Path directory) {
         return starters;
     }
 
-    /** Copies the tests, their scenarios, the starters, and those of the further files that exist. */
-    void copy(String kernel, Path to, String... further) throws IOException {
-        Set<String> names = new TreeSet<>(List.of(further));
+    /** Copies {@code lab.yaml}, the scenarios, the starters, and any of the extra files that exist. */
+    void copy(String kernel, Path to, String... extraFiles) throws IOException {
+        Set<String> names = new TreeSet<>(List.of(extraFiles));
         names.add("lab.yaml");
         for (JsonNode test : new YAMLMapper().readTree(text("lab.yaml")).path("tests")) {
             names.addAll(Lab.scenarioFiles(test));

@@ -10,20 +10,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What the nodes of a replicated log have recorded, and the rules for the next sale. Immutable: a search keeps one in
- * each state.
+ * Tracks the sales that the nodes of a replicated log have recorded, and checks that all nodes record them in the same
+ * order. It is immutable because a search stores one in each state.
  *
- * @param order all sales that any process has recorded, in the only order that is still possible
+ * @param order the sales that any node has recorded, in the order in which all nodes must record them
  * @param counts how many of them each running process has recorded
  */
 record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     static final Ledger EMPTY = new Ledger(List.of(), Map.of());
     /** The name of the property in violations. */
     static final String PROPERTY = "sales";
-    /** All ids have two digits, so that none is a part of another. */
+    /**
+     * The maximum number of sales in a test. Every id has exactly two digits, so that no id is a substring of another.
+     */
     static final int MAX_SALES = 99;
 
-    /** Returns the id of a sale, from 1. It is interned, so that {@code ==} does the same in every test. */
+    /**
+     * Returns the id of the sale with this number, starting at 1. The string is interned, so that {@code ==} behaves
+     * the same in every test.
+     */
     static String id(int number) {
         return String.format(Locale.ROOT, "sale-%02d", number).intern();
     }
@@ -33,14 +38,14 @@ record Ledger(List<String> order, Map<NodeId, Integer> counts) {
     }
 
     /**
-     * Returns why a node must not record this sale next; null if it may.
+     * Returns the rule that a node would violate by recording this sale next, or null if there is none.
      *
      * @param sold the ids that clients may have sent
      */
-    String refusal(NodeId node, String sale, List<String> sold) {
+    String findViolation(NodeId node, String sale, List<String> sold) {
         int position = count(node);
         if (!sold.contains(sale)) {
-            return "records \"" + PlainText.brief(String.valueOf(sale)) + "\", which no client has sent";
+            return "records \"" + PlainText.truncate(String.valueOf(sale)) + "\", which no client has sent";
         } else if (order.subList(0, position).contains(sale)) {
             return "records " + sale + " twice";
         } else if (position < order.size() && !order.get(position).equals(sale)) {
@@ -50,7 +55,7 @@ record Ledger(List<String> order, Map<NodeId, Integer> counts) {
         return null;
     }
 
-    /** Returns the ledger after a sale that was not {@linkplain #refusal refused}. */
+    /** Returns the ledger after a node has recorded a sale that passed {@link #findViolation}. */
     Ledger with(NodeId node, String sale) {
         List<String> longer = new ArrayList<>(order);
         if (count(node) == order.size()) {
@@ -61,15 +66,15 @@ record Ledger(List<String> order, Map<NodeId, Integer> counts) {
         return new Ledger(longer, more);
     }
 
-    /** Returns the ledger after the end of a process. */
+    /** Returns the ledger after a node has crashed. The node records from the beginning when it restarts. */
     Ledger without(NodeId node) {
         Map<NodeId, Integer> fewer = new TreeMap<>(counts);
         fewer.remove(node);
         return new Ledger(order, fewer);
     }
 
-    /** Returns why a recorded sale can still be lost; null if these many disks are a majority. */
-    static String atRisk(String sale, long disks, int nodes) {
+    /** Returns a violation if a recorded sale is on too few disks to be durable, or null if it is on a majority. */
+    static String findDurabilityViolation(String sale, long disks, int nodes) {
         return 2 * disks > nodes
                 ? null
                 : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks";

@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
         header = "Creates a project for a lab.",
         description = "Makes a project for a lab, to open in IntelliJ, Eclipse or VS Code.")
 final class NewCommand extends LabCommand.Base {
-    /** The scenario with which students search every order of events; not every lab has one. */
+    /** The scenario that students use to explore all event orders. Not every lab has one. */
     static final String SEARCH = "search.yaml";
 
     @Parameters(
@@ -39,14 +39,14 @@ final class NewCommand extends LabCommand.Base {
             arity = "0..1",
             paramLabel = "DIR",
             description = "Where the project goes (the lab's name).")
-    private Path wanted;
+    private Path directory;
 
     @Option(
             names = "--classroom",
             paramLabel = "URL",
             description =
                     "Also writes a GitHub Actions workflow that tests each push, and downloads Regente's tar.gz from here.")
-    private String archive;
+    private String archiveUrl;
 
     /** The languages in which students write. */
     enum Language {
@@ -59,49 +59,52 @@ final class NewCommand extends LabCommand.Base {
             paramLabel = "java|python",
             defaultValue = "java",
             description = "The programming language (java).")
-    private Language programming;
+    private Language programmingLanguage;
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException {
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException {
         LabFiles files = LabFiles.find(name);
         Lab lab = Lab.read(files);
-        Path project = wanted == null ? Path.of(files.name()) : wanted;
+        Path project = directory == null ? Path.of(files.name()) : directory;
         if (!isEmpty(project)) {
-            throw new IllegalArgumentException(words.say("exists", project));
+            throw new IllegalArgumentException(texts.format("exists", project));
         }
-        String source = programming == Language.python
-                ? writePython(files, lab, project, words)
-                : writeJava(files, lab, project, words);
-        String algorithm =
-                programming == Language.python ? "process:" + source.replace(".py", "") : "class:" + lab.kernel();
+        String source = programmingLanguage == Language.python
+                ? writePython(files, lab, project, texts)
+                : writeJava(files, lab, project, texts);
+        String algorithm = programmingLanguage == Language.python
+                ? "process:" + source.replace(".py", "")
+                : "class:" + lab.kernel();
         copyTests(files, project.resolve("lab"), algorithm);
-        if (archive != null) {
+        if (archiveUrl != null) {
             List<Lab.Test> visible =
                     lab.tests().stream().filter(test -> !test.hidden()).toList();
-            write(project.resolve(ClassroomWorkflow.FILE), ClassroomWorkflow.of(archive, visible, words.portuguese()));
+            write(
+                    project.resolve(ClassroomWorkflow.FILE),
+                    ClassroomWorkflow.of(archiveUrl, visible, texts.portuguese()));
         }
         String command = command("lab", "test", project.toString());
-        out.println(words.say("created", project, source, command));
+        out.println(texts.format("created", project, source, command));
         return LabCommand.PASSED;
     }
 
-    /** Writes the files of a project in Java, and returns the one in which the student writes. */
-    private static String writeJava(LabFiles files, Lab lab, Path project, Words words) throws IOException {
-        String language = words.portuguese() ? "pt/" : "en/";
-        write(project.resolve("src/main/java").resolve(lab.kernel() + ".java"), files.starter(lab.kernel(), words));
+    /** Writes the files of a Java project, and returns the path of the file that the student edits. */
+    private static String writeJava(LabFiles files, Lab lab, Path project, LocalizedTexts texts) throws IOException {
+        String language = texts.portuguese() ? "pt/" : "en/";
+        write(project.resolve("src/main/java").resolve(lab.kernel() + ".java"), files.starter(lab.kernel(), texts));
         write(project.resolve("README.md"), files.text(language + "README.md"));
-        String debugging = words.portuguese() ? "debugging.pt-BR.md" : "debugging.md";
+        String debugging = texts.portuguese() ? "debugging.pt-BR.md" : "debugging.md";
         write(project.resolve("DEBUGGING.md"), Resources.text(NewCommand.class, "/labs/" + debugging));
         String release = NewCommand.class.getPackage().getImplementationVersion();
         String version = release == null ? "0-SNAPSHOT" : release;
-        write(project.resolve("pom.xml"), pom(files.name(), version));
+        write(project.resolve("pom.xml"), renderPom(files.name(), version));
         ProjectLibrary.write(project.resolve("lib"), version);
         return "src/main/java/" + lab.kernel() + ".java";
     }
 
-    private static String writePython(LabFiles files, Lab lab, Path project, Words words) throws IOException {
+    private static String writePython(LabFiles files, Lab lab, Path project, LocalizedTexts texts) throws IOException {
         for (Map.Entry<String, String> file :
-                PythonProject.files(files, lab.kernel(), words).entrySet()) {
+                PythonProject.files(files, lab.kernel(), texts).entrySet()) {
             write(project.resolve(file.getKey()), file.getValue());
         }
         return PythonSource.fileOf(lab.kernel());
@@ -121,7 +124,7 @@ final class NewCommand extends LabCommand.Base {
         Files.writeString(file, text);
     }
 
-    /** Copies the tests that a student may see, and their scenarios; that of the search gets this algorithm. */
+    /** Copies the visible tests and their scenarios, and sets the algorithm in the search scenario. */
     private static void copyTests(LabFiles files, Path to, String algorithm) throws IOException {
         YAMLMapper yaml = new YAMLMapper();
         ObjectNode lab = (ObjectNode) yaml.readTree(files.text("lab.yaml"));
@@ -147,7 +150,7 @@ final class NewCommand extends LabCommand.Base {
     }
 
     /** Returns a Maven project for editors, with the library in it. Testing a lab needs no Maven. */
-    private static String pom(String name, String version) {
+    private static String renderPom(String name, String version) {
         return Resources.text(NewCommand.class, "pom.xml")
                 .replace("LAB_NAME", name.replaceAll("[^A-Za-z0-9_.-]", "-"))
                 .replace("REGENTE_VERSION", version);

@@ -46,8 +46,11 @@ import picocli.CommandLine.Parameters;
         })
 final class NodeCommand extends LabCommand.Base {
     private static final int MAX_NODES = 64;
-    private static final int MAX_SALE = 200;
-    /** Long enough for a running peer to call again. */
+    private static final int MAX_SALE_LENGTH = 200;
+    /**
+     * How long a node waits for its peers before it starts without them. This is long enough for a running peer to
+     * reconnect.
+     */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
     @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "The project (here).")
@@ -81,9 +84,9 @@ final class NodeCommand extends LabCommand.Base {
     private boolean messages;
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException, InterruptedException, Program.Unusable {
-        Map<NodeId, Address> nodes = nodes(words);
-        try (Project student = Project.open(project, words)) {
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException, InterruptedException, Program.Unusable {
+        Map<NodeId, Address> nodes = parsePeers(texts);
+        try (Project student = Project.open(project, texts)) {
             Lab lab = student.lab();
             NodeId self = NodeId.of(id);
             Path disk = data == null ? project.resolve(".nodes").resolve(Integer.toString(id)) : data;
@@ -93,7 +96,7 @@ final class NodeCommand extends LabCommand.Base {
                     setting,
                     lab.successorOnly() ? 0 : WAIT_NANOS,
                     messages);
-            NodeReport report = new NodeReport(self, words);
+            NodeEventPrinter report = new NodeEventPrinter(self, texts);
             String cluster = "lab";
             try (NodeStorage storage = NodeStorage.open(Optional.of(disk), cluster, self)) {
                 KernelSetup<Object> setup = new KernelSetup<>(
@@ -113,7 +116,7 @@ final class NodeCommand extends LabCommand.Base {
                     loop.abandon();
                     throw e;
                 }
-                report.say(
+                report.report(
                         lab.successorOnly() ? "node-waits-ring" : "node-waits", Integer.toString(id), network.bind());
                 loop.start(() -> {});
                 try {
@@ -131,8 +134,8 @@ final class NodeCommand extends LabCommand.Base {
         return LabCommand.FAILED;
     }
 
-    /** Reads {@code --peers}. The ring runs in the order of the numbers. */
-    private Map<NodeId, Address> nodes(Words words) {
+    /** Parses {@code --peers}. The order of the ring is the order of the node ids. */
+    private Map<NodeId, Address> parsePeers(LocalizedTexts texts) {
         Map<NodeId, Address> nodes = new TreeMap<>();
         for (String peer : peers.split(",", -1)) {
             String[] parts = peer.strip().split("=", 2);
@@ -140,11 +143,11 @@ final class NodeCommand extends LabCommand.Base {
                     || !parts[0].matches("[1-9][0-9]{0,8}")
                     || nodes.put(NodeId.of(Integer.parseInt(parts[0])), Address.parse(parts[1])) != null
                     || nodes.size() > MAX_NODES) {
-                throw new IllegalArgumentException(words.say("node-peers", peer, MAX_NODES));
+                throw new IllegalArgumentException(texts.format("node-peers", peer, MAX_NODES));
             }
         }
         if (id < 1 || !nodes.containsKey(NodeId.of(id))) {
-            throw new IllegalArgumentException(words.say("node-id", Integer.toString(id), peers));
+            throw new IllegalArgumentException(texts.format("node-id", Integer.toString(id), peers));
         }
         return nodes;
     }
@@ -169,7 +172,10 @@ final class NodeCommand extends LabCommand.Base {
                 times.settings());
     }
 
-    /** As for the library's election, traffic leaves this machine only with a key or {@code --insecure}. */
+    /**
+     * Returns the network configuration. As in the library, connections to other machines require a key or
+     * {@code --insecure}.
+     */
     private MeshConfig network(String cluster, Lab lab, Map<NodeId, Address> nodes, long identity) {
         Map<NodeId, Address> others = new TreeMap<>(nodes);
         Address own = others.remove(NodeId.of(id));
@@ -193,14 +199,14 @@ final class NodeCommand extends LabCommand.Base {
         Thread reader = new Thread(
                 () -> in.lines()
                         .map(String::strip)
-                        .filter(line -> !line.isEmpty() && line.length() <= MAX_SALE)
+                        .filter(line -> !line.isEmpty() && line.length() <= MAX_SALE_LENGTH)
                         .forEach(line -> host.request(() -> new Sale(line))),
                 "sales");
         reader.setDaemon(true);
         reader.start();
     }
 
-    private record Owner(NodeReport report) implements NodeLoop.Owner {
+    private record Owner(NodeEventPrinter report) implements NodeLoop.Owner {
         @Override
         public void stopped(String reason, boolean hasFailed) {
             report.stop(reason);

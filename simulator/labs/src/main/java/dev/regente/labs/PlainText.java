@@ -7,11 +7,11 @@ import java.nio.charset.StandardCharsets;
 import java.text.Normalizer;
 import java.util.Locale;
 
-/** Reads texts that other people's programs wrote: editors and spreadsheets, on any system. */
+/** Decodes, normalizes and truncates text from files that editors and spreadsheets on any system have written. */
 final class PlainText {
     private PlainText() {}
 
-    /** Decodes UTF-16 with its byte order mark, UTF-8 with or without one, or else the encoding of Windows. */
+    /** Decodes UTF-16 with a byte order mark, or UTF-8 with or without one. Falls back to Windows-1252. */
     static String decode(byte[] bytes) {
         if (bytes.length >= 2 && ((bytes[0] & 0xFF) ^ (bytes[1] & 0xFF)) == 1 && (bytes[0] & 0xFE) == 0xFE) {
             return new String(bytes, StandardCharsets.UTF_16);
@@ -27,8 +27,8 @@ final class PlainText {
         }
     }
 
-    /** Returns a text without accents and capital letters, to compare what people write. */
-    static String simple(String text) {
+    /** Returns the text in lower case and without accents, for lenient comparisons. */
+    static String normalize(String text) {
         return Normalizer.normalize(text, Normalizer.Form.NFKD)
                 .replaceAll("\\p{M}", "")
                 .toLowerCase(Locale.ROOT)
@@ -39,8 +39,8 @@ final class PlainText {
         return c == '\n' || c == '\r';
     }
 
-    /** Shortens a text of a submission, which may be of any length, for a message. */
-    static String brief(String text) {
+    /** Truncates text from a submission, which may be of any length, so that it fits in a message. */
+    static String truncate(String text) {
         return text.length() <= 600 ? text : text.substring(0, 600) + "...";
     }
 }

@@ -14,41 +14,50 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * A student's class, compiled and checked, but not run yet.
+ * A student's Java class that has been compiled and checked for forbidden APIs. None of its code has run yet.
  *
- * @param className with its package
+ * @param className the fully qualified name of the class
  * @param classes the byte code of this class and of those that it uses, by name
- * @param warnings what the student should know, though it costs no points: where the class prints
+ * @param warnings remarks that do not affect the points, such as the lines that print to the console
  */
 record Program(String className, Map<String, byte[]> classes, List<String> warnings) {
-    /** Printing changes no run: what a student prints is shown with the run. */
+    /**
+     * Matches lint findings about printing. Printing is allowed, because the output is captured and cannot change a
+     * run.
+     */
     private static final Pattern PRINTS =
             Pattern.compile(".*: uses (System\\.(out|err)|PrintStream\\.(print(ln|f)?|format|append|flush|write));.*");
 
-    /** Thrown when a student's files cannot be used. The message has several lines, and says why. */
+    /**
+     * Thrown when a student's files cannot be selected, compiled or loaded. The message says why, and may have several
+     * lines.
+     */
     static final class Unusable extends Exception {
-        private final boolean question;
+        private final boolean needsReview;
 
         Unusable(String message) {
             this(message, false);
         }
 
-        Unusable(String message, boolean question) {
+        Unusable(String message, boolean needsReview) {
             super(message);
-            this.question = question;
+            this.needsReview = needsReview;
         }
 
-        /** The files may be right, and a person must look at them: this is not worth zero points. */
-        static Unusable question(String message) {
+        /**
+         * Creates an exception for a submission that may be correct, so that the teacher must review it instead of
+         * giving zero points.
+         */
+        static Unusable forReview(String message) {
             return new Unusable(message, true);
         }
 
-        boolean isQuestion() {
-            return question;
+        boolean needsReview() {
+            return needsReview;
         }
     }
 
-    /** Loads the student's classes. The project's own classes come first. */
+    /** Loads the student's classes from memory. Regente's own classes take precedence. */
     private static final class Loader extends ClassLoader {
         private final Map<String, byte[]> classes;
 
@@ -79,43 +88,43 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
     /**
      * Compiles the chosen files, and checks the byte code.
      *
-     * @param sources the first declares the required class
+     * @param sources the files to compile; the first one declares the student's kernel class
      */
-    static Program compile(List<JavaSource> sources, String kernel, Words words) throws IOException, Unusable {
-        String folder = sources.get(0).packageName();
-        String className = folder.isEmpty() ? kernel : folder + "." + kernel;
-        Program program = new Program(className, ClassCompiler.compile(sources, words), new ArrayList<>());
-        program.inspect(words);
+    static Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts) throws IOException, Unusable {
+        String packageName = sources.get(0).packageName();
+        String className = packageName.isEmpty() ? kernel : packageName + "." + kernel;
+        Program program = new Program(className, ClassCompiler.compile(sources, texts), new ArrayList<>());
+        program.inspect(texts);
         return program;
     }
 
     /** Loads the class without running any of it, and looks for what a kernel must not use. */
-    private void inspect(Words words) throws Unusable {
+    private void inspect(LocalizedTexts texts) throws Unusable {
         try {
             Class<?> type = Class.forName(className, false, new Loader(classes));
             if (!Kernel.class.isAssignableFrom(type)) {
-                throw new Unusable(words.say("no-kernel", type.getSimpleName()));
+                throw new Unusable(texts.format("no-kernel", type.getSimpleName()));
             }
             Class<?> usable = constructor(type).getDeclaringClass();
             List<String> findings = new ArrayList<>();
             for (KernelLint.Finding finding : KernelLint.of(usable)) {
                 if (!PRINTS.matcher(finding.toString()).matches()) {
-                    findings.add(words.reason(PlainText.brief(finding.toString())));
+                    findings.add(texts.translate(PlainText.truncate(finding.toString())));
                 } else if (finding.what().startsWith("uses System.")) {
-                    warnings.add(words.say("prints", finding.className(), Integer.toString(finding.line())));
+                    warnings.add(texts.format("prints", finding.className(), Integer.toString(finding.line())));
                 }
             }
             if (!findings.isEmpty()) {
-                throw new Unusable(words.say("forbidden") + "\n" + String.join("\n", findings));
+                throw new Unusable(texts.format("forbidden") + "\n" + String.join("\n", findings));
             }
         } catch (NoSuchMethodException e) {
-            throw new Unusable(words.say("no-constructor", className));
+            throw new Unusable(texts.format("no-constructor", className));
         } catch (ClassNotFoundException | LinkageError e) {
-            throw new Unusable(words.say("no-class", className) + " (" + PlainText.brief(e.toString()) + ")");
+            throw new Unusable(texts.format("no-class", className) + " (" + PlainText.truncate(e.toString()) + ")");
         }
     }
 
-    /** Returns the constructor for a setting. Neither it nor the class must be public. */
+    /** Returns the constructor that takes a {@link Setting}. Neither the constructor nor the class has to be public. */
     private static Constructor<?> constructor(Class<?> type) throws NoSuchMethodException {
         Constructor<?> constructor = type.getDeclaredConstructor(Setting.class);
         constructor.setAccessible(true);
@@ -123,11 +132,11 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
     }
 
     /** Returns a factory that runs the class in this JVM. */
-    KernelFactory inThisJvm() {
-        return inThisJvm(load());
+    KernelFactory createLocalFactory() {
+        return createLocalFactory(load());
     }
 
-    /** Loads the classes anew, and runs none of their code. */
+    /** Loads the classes with a new class loader, without initializing them. */
     List<Class<?>> load() {
         Loader loader = new Loader(classes);
         List<Class<?>> loaded = new ArrayList<>();
@@ -142,37 +151,37 @@ record Program(String className, Map<String, byte[]> classes, List<String> warni
     }
 
     /** Returns a factory that runs the classes that {@link #load} has returned. */
-    KernelFactory inThisJvm(List<Class<?>> loaded) {
+    KernelFactory createLocalFactory(List<Class<?>> loaded) {
         try {
             Constructor<?> constructor =
                     constructor(Class.forName(className, true, loaded.get(0).getClassLoader()));
-            Identities identities = new Identities();
-            return setting -> StudentKernel.create(constructor, setting, identities);
+            Interner interner = new Interner();
+            return setting -> StudentKernel.create(constructor, setting, interner);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);
         }
     }
 
     void write(Wire wire) {
-        wire.text(className).number(classes.size());
+        wire.writeString(className).writeLong(classes.size());
         for (Map.Entry<String, byte[]> each : classes.entrySet()) {
-            wire.text(each.getKey()).bytes(each.getValue());
+            wire.writeString(each.getKey()).writeBytes(each.getValue());
         }
-        wire.number(warnings.size());
+        wire.writeLong(warnings.size());
         for (String warning : warnings) {
-            wire.text(warning);
+            wire.writeString(warning);
         }
     }
 
     static Program read(Wire wire) {
-        String className = wire.text();
+        String className = wire.readString();
         Map<String, byte[]> classes = new TreeMap<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            classes.put(wire.text(), wire.bytes());
+        for (int left = wire.readInt(); left > 0; left--) {
+            classes.put(wire.readString(), wire.readBytes());
         }
         List<String> warnings = new ArrayList<>();
-        for (int left = wire.integer(); left > 0; left--) {
-            warnings.add(wire.text());
+        for (int left = wire.readInt(); left > 0; left--) {
+            warnings.add(wire.readString());
         }
         return new Program(className, classes, warnings);
     }

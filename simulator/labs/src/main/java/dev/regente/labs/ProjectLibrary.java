@@ -15,14 +15,17 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Writes the classes that students compile with, and the sources of those that they call, as a Maven repository inside
- * their project. So a project works on every machine, and editors show the documentation.
+ * Writes a small Maven repository into a student's project, with Regente's jars and the sources of the types that
+ * students use. The project then builds on any machine, and editors can show the Javadoc.
  */
 final class ProjectLibrary {
     private static final String KERNEL = "dev/regente/election/kernel/";
     private static final String PAPER = "dev/regente/sim/algorithm/paper/";
 
-    /** The documented types of each library. Others of these packages are solutions of labs. */
+    /**
+     * The types whose sources are included, by library. Other types in these packages are left out because they solve
+     * labs.
+     */
     static final Map<String, List<String>> SOURCES = Map.of(
             "election-lib",
             List.of(
@@ -62,7 +65,7 @@ final class ProjectLibrary {
                 """.formatted(name, version));
         Path jar = directory.resolve(file + ".jar");
         if (Files.isDirectory(classes)) {
-            Files.write(jar, jar(filesIn(classes))); // Regente runs from its build directories
+            Files.write(jar, jar(readAllFiles(classes))); // Regente runs from its build directories
         } else {
             Files.copy(classes, jar);
         }
@@ -77,7 +80,7 @@ final class ProjectLibrary {
         return sources;
     }
 
-    static Map<String, byte[]> filesIn(Path directory) throws IOException {
+    static Map<String, byte[]> readAllFiles(Path directory) throws IOException {
         Map<String, byte[]> files = new TreeMap<>();
         try (Stream<Path> all = Files.walk(directory)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {

@@ -8,39 +8,44 @@ import java.util.Map;
 /**
  * A student's class in Python, with the files that it imports.
  *
- * @param files the texts by file name; the first has the class
+ * @param files the source text by file name; the first file declares the class
  */
 record PythonProgram(String kernel, Map<String, String> files) {
 
     /**
-     * Chooses the files of a submission in Python, by the rules of {@link Selection}.
+     * Chooses the files of a submission in Python, by the rules of {@link SourceSelection}.
      *
-     * @param starters the classes that students start with
+     * @param starters the starter files that students were given
      * @return null if the submission is in Java, or in neither language
      * @throws Program.Unusable if the class is missing, or there are several
      */
-    static PythonProgram in(Sources sources, String kernel, List<? extends SourceFile> starters, Words words)
+    static PythonProgram find(Sources sources, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws Program.Unusable {
         List<SourceFile> found = new ArrayList<>(
                 sources.python().stream().filter(file -> file.declares(kernel)).toList());
         if (found.isEmpty()) {
             if (sources.files().isEmpty() && !sources.python().isEmpty()) {
-                throw Program.Unusable.question(words.say("no-class-in", kernel, Selection.names(sources.python())));
+                throw Program.Unusable.forReview(
+                        texts.format("no-class-in", kernel, SourceSelection.names(sources.python())));
             }
             return null;
         }
         sources.files().stream().filter(file -> file.types().contains(kernel)).forEach(found::add);
-        if (!(Selection.one(kernel, found, starters, words) instanceof PythonSource main)) {
+        if (!(SourceSelection.chooseVersion(kernel, found, starters, texts) instanceof PythonSource main)) {
             return null;
         }
         String name = main.name().substring(main.name().lastIndexOf('/') + 1);
         // platforms rename submitted files, perhaps with the student's name
         String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileOf(kernel);
-        return new PythonProgram(kernel, PythonImports.of(module, main.text(), file -> beside(main, file, sources)));
+        return new PythonProgram(
+                kernel, PythonImports.of(module, main.text(), file -> readSibling(main, file, sources)));
     }
 
-    /** Returns the text of the file with this name in the folder of the main one, also if a platform has put a prefix on it. */
-    private static String beside(PythonSource main, String name, Sources sources) {
+    /**
+     * Returns the text of a file in the main file's folder, even if a platform has prefixed its name, or null if there
+     * is none.
+     */
+    private static String readSibling(PythonSource main, String name, Sources sources) {
         String folder = main.name().substring(0, main.name().lastIndexOf('/') + 1);
         for (PythonSource file : sources.python()) {
             boolean prefixed = file.name().matches("[^/]*(_assignsubmission_[a-z]+|_\\d+_\\d+)_" + name);

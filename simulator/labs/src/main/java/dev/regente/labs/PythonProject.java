@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The files of a student's project in Python, apart from the tests, which both languages share. */
+/** Generates the files of a student's Python project, except the tests, which are the same for Java and Python. */
 final class PythonProject {
-    /** The text of a comment or a docstring that has a line of its own. */
+    /** Matches a comment or docstring that is on a line of its own. */
     private static final Pattern COMMENT = Pattern.compile("(?m)^( *(?:# |\"\"\"))(.+?)(?=(\"\"\")?$)");
 
     private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)]\\((?!http)[^)]*\\)");
@@ -23,27 +23,28 @@ final class PythonProject {
 
     private PythonProject() {}
 
-    /** Returns the texts by file name. */
-    static Map<String, String> files(LabFiles lab, String kernel, Words words) throws IOException {
+    /** Returns the contents of the files, by file name. */
+    static Map<String, String> files(LabFiles lab, String kernel, LocalizedTexts texts) throws IOException {
         String file = PythonSource.fileOf(kernel);
-        String language = words.portuguese() ? "pt/" : "en/";
-        String starter = words.portuguese() ? lab.read("pt/" + file).orElse(null) : null;
+        String language = texts.portuguese() ? "pt/" : "en/";
+        String starter = texts.portuguese() ? lab.read("pt/" + file).orElse(null) : null;
         if (starter == null) {
             starter = COMMENT.matcher(lab.text("en/" + file))
-                    .replaceAll(comment -> Matcher.quoteReplacement(comment.group(1) + words.reason(comment.group(2))));
+                    .replaceAll(
+                            comment -> Matcher.quoteReplacement(comment.group(1) + texts.translate(comment.group(2))));
         }
         String manual =
-                Resources.text(PythonProject.class, words.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
+                Resources.text(PythonProject.class, texts.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
         Map<String, String> files = new LinkedHashMap<>();
         files.put(file, starter);
-        files.put("README.md", inPython(lab.text(language + "README.md"), kernel));
+        files.put("README.md", adaptPage(lab.text(language + "README.md"), kernel));
         files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1")); // the other pages are not in the project
         files.put(Python.PACKAGE, Python.packageText());
         return files;
     }
 
     /** Returns the page of a lab with the names of the Python package in place of those of Java. */
-    private static String inPython(String page, String kernel) {
+    private static String adaptPage(String page, String kernel) {
         return replace(page.replace("src/main/java/" + kernel + ".java", PythonSource.fileOf(kernel)), PAGE_NAMES);
     }
 

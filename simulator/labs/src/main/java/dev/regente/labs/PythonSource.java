@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * A Python file, split into its tokens, in a time that grows with its length and no faster. Comments, docstrings and
- * white space are skipped, except for the end of a statement.
+ * A Python source file and its tokens. Comments, docstrings and white space are skipped, but the end of each statement
+ * is a token. Tokenizing takes linear time on any input.
  */
 record PythonSource(String name, String text, List<String> tokens) implements SourceFile {
     private static final String END = "\n";
@@ -16,11 +16,14 @@ record PythonSource(String name, String text, List<String> tokens) implements So
             Set.of(("if elif else for while in not and or is return def class True False None isinstance len max min"
                             + " send send_to_others start_timer stop_timer persist choose lead follow")
                     .split(" "));
-    /** Statements that anybody can add to a copy, or remove from it, without a thought. */
+    /**
+     * Statements that the similarity check ignores, because adding or removing them is a trivial way to disguise a
+     * copy.
+     */
     private static final Set<String> IGNORED = Set.of("print", "import", "from", "pass", "assert", "@");
 
     static PythonSource of(String name, String text) {
-        return new PythonSource(name, text, tokens(text));
+        return new PythonSource(name, text, tokenize(text));
     }
 
     /** Returns the name of the file in which students write this class. */
@@ -33,34 +36,37 @@ record PythonSource(String name, String text, List<String> tokens) implements So
         return java.util.Collections.indexOfSubList(tokens, List.of("class", type)) >= 0;
     }
 
-    /** Returns the tokens that make the program: without its names, numbers, texts and parameters, and what it prints. */
-    List<String> words() {
-        List<String> words = new ArrayList<>();
+    /**
+     * Returns the tokens for the similarity check. Identifiers and literals become placeholders, and parameter lists
+     * and ignored statements are dropped.
+     */
+    List<String> normalizedTokens() {
+        List<String> normalized = new ArrayList<>();
         for (int start = 0, end; start < tokens.size(); start = end + 1) {
             end = start + tokens.subList(start, tokens.size()).indexOf(END);
             if (tokens.get(start).equals("def")) {
-                words.add("def");
+                normalized.add("def");
             } else if (!IGNORED.contains(tokens.get(start))) {
                 for (int i = start; i < end; i++) {
                     if (tokens.get(i).equals("self") && tokens.get(i + 1).equals(".")) {
                         i++;
                     } else {
-                        words.add(word(tokens.get(i)));
+                        normalized.add(normalizeToken(tokens.get(i)));
                     }
                 }
             }
         }
-        return words;
+        return normalized;
     }
 
-    private static String word(String token) {
-        if (isText(token) || Character.isDigit(token.charAt(0))) {
+    private static String normalizeToken(String token) {
+        if (isStringLiteral(token) || Character.isDigit(token.charAt(0))) {
             return "0";
         }
         return isNamePart(token.charAt(0)) && !KEPT_NAMES.contains(token) ? "x" : token;
     }
 
-    private static boolean isText(String token) {
+    private static boolean isStringLiteral(String token) {
         return token.charAt(0) == '"' || token.charAt(0) == '\'';
     }
 
@@ -68,7 +74,7 @@ record PythonSource(String name, String text, List<String> tokens) implements So
         return Character.isLetterOrDigit(c) || c == '_';
     }
 
-    private static List<String> tokens(String text) {
+    private static List<String> tokenize(String text) {
         List<String> tokens = new ArrayList<>();
         int statement = 0;
         int depth = 0;
@@ -93,7 +99,7 @@ record PythonSource(String name, String text, List<String> tokens) implements So
 
     /** Ends the statement that begins at this token, or removes it if it is a docstring. Returns where the next begins. */
     private static int endStatement(List<String> tokens, int start) {
-        if (tokens.size() == start + 1 && isText(tokens.get(start))) {
+        if (tokens.size() == start + 1 && isStringLiteral(tokens.get(start))) {
             tokens.remove(start);
         } else if (tokens.size() > start) {
             tokens.add(END);

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The clients of a replicated log in one run: they send sales, and check what the nodes record. */
+/** Simulates the clients of a replicated log during one run: sends their sales, and checks what the nodes record. */
 final class SalesClients implements Checker {
     private static final long RETRY_NANOS = 500_000_000;
 
@@ -27,7 +27,8 @@ final class SalesClients implements Checker {
     /**
      * A sale in a test: {@code 2s}, or {@code 2s to 3}.
      *
-     * @param node gets the sale, once; null for a client that looks for the leader and retries
+     * @param node the node that receives the sale exactly once, or null for a client that looks for the leader and
+     *     retries
      */
     record Order(long atNanos, NodeId node) {
         private static final Pattern FORM = Pattern.compile("(\\S+)(?: to (\\d{1,9}))?");
@@ -53,11 +54,11 @@ final class SalesClients implements Checker {
         for (int i = 0; i < orders.size(); i++) {
             Order order = orders.get(i);
             Sale sale = new Sale(Ledger.id(i + 1));
-            Choices.Stream draw = simulation.choices().stream("workload/" + sale.id());
+            Choices.Stream random = simulation.choices().stream("workload/" + sale.id());
             simulation.at(order.atNanos(), now -> {
                 sold.add(sale.id());
                 if (order.node() == null) {
-                    send(sale, now, view, draw);
+                    send(sale, now, view, random);
                 } else {
                     now.ask(order.node(), LeaderView.PART, sale);
                 }
@@ -66,13 +67,13 @@ final class SalesClients implements Checker {
     }
 
     /**
-     * Sends a sale to a node that leads and to any node, until a leader has recorded it. That leader gets it once more, as
-     * if its acknowledgement had been lost.
+     * Sends a sale to a leader and to a random node, and retries until a leader has recorded it. That leader receives
+     * the sale once more, as if its acknowledgement had been lost.
      */
-    private void send(Sale sale, Simulation simulation, LeaderView view, Choices.Stream draw) {
+    private void send(Sale sale, Simulation simulation, LeaderView view, Choices.Stream random) {
         List<NodeId> leaders = view.leaders(simulation);
-        NodeId leader = leaders.isEmpty() ? null : leaders.get(draw.choose(leaders.size()));
-        NodeId any = simulation.nodes().get(draw.choose(simulation.nodes().size()));
+        NodeId leader = leaders.isEmpty() ? null : leaders.get(random.choose(leaders.size()));
+        NodeId any = simulation.nodes().get(random.choose(simulation.nodes().size()));
         if (leader != null) {
             simulation.ask(leader, LeaderView.PART, sale);
         }
@@ -80,7 +81,7 @@ final class SalesClients implements Checker {
             simulation.ask(any, LeaderView.PART, sale);
         }
         if (leader == null || !ledger.order().subList(0, ledger.count(leader)).contains(sale.id())) {
-            simulation.at(simulation.now() + RETRY_NANOS, later -> send(sale, later, view, draw));
+            simulation.at(simulation.now() + RETRY_NANOS, later -> send(sale, later, view, random));
         }
     }
 
@@ -92,12 +93,12 @@ final class SalesClients implements Checker {
         }
         for (Notice notice : occurrence.notices()) {
             if (notice instanceof Sale.Recorded recorded && !orders.isEmpty()) {
-                String wrong = ledger.refusal(node, recorded.id(), sold);
-                if (wrong == null && ledger.count(node) == ledger.order().size()) {
-                    wrong = atRisk(recorded.id());
+                String violation = ledger.findViolation(node, recorded.id(), sold);
+                if (violation == null && ledger.count(node) == ledger.order().size()) {
+                    violation = findDurabilityViolation(recorded.id());
                 }
-                if (wrong != null) {
-                    now.violation(Ledger.PROPERTY, node, wrong);
+                if (violation != null) {
+                    now.violation(Ledger.PROPERTY, node, violation);
                     return;
                 }
                 ledger = ledger.with(node, recorded.id());
@@ -105,16 +106,19 @@ final class SalesClients implements Checker {
         }
     }
 
-    private String atRisk(String sale) {
+    private String findDurabilityViolation(String sale) {
         long disks = world.nodes().stream()
                 .map(node -> world.disk(node).restored(LeaderView.PART).stores())
                 .filter(stores -> Ledger.isOnDisk(sale, stores))
                 .count();
-        return Ledger.atRisk(sale, disks, world.nodes().size());
+        return Ledger.findDurabilityViolation(sale, disks, world.nodes().size());
     }
 
-    /** Returns what is missing at the end of the run; null if all running nodes have recorded all sales. */
-    String missing() {
+    /**
+     * Describes a sale that is missing at the end of the run, or returns null if all running nodes have recorded all
+     * sales.
+     */
+    String findMissingSale() {
         for (int i = 0; i < orders.size(); i++) {
             if (orders.get(i).node() == null && !ledger.order().contains(Ledger.id(i + 1))) {
                 return "no node has recorded " + Ledger.id(i + 1) + " by the end of the run";

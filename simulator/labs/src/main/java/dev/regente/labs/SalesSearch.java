@@ -32,9 +32,9 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * A test of a replicated log that tries all orders of events, breadth first, up to a number of states. It begins when the
- * first node has been elected. Links are FIFO, so that the order of the search does not depend on how messages are hashed,
- * which differs between languages and processes. Used once.
+ * Tests a replicated log by exploring all event orders breadth-first, up to a number of states. The search starts after
+ * the first node has been elected. Links are FIFO, so that the search order does not depend on message hashes, which
+ * differ between languages and processes. An instance can be run only once.
  */
 final class SalesSearch {
     private static final int MAX_ELECTION_STEPS = 200;
@@ -71,23 +71,25 @@ final class SalesSearch {
                 return "after " + found.steps().size() + " steps of the search: "
                         + found.violation().detail();
             } else if (result.stopped().equals("memory ran out")) {
-                throw new OutOfMemoryError("in the search of a test"); // no verdict that depends on the machine
+                throw new OutOfMemoryError(
+                        "in the search of a test"); // a verdict must not depend on the machine's memory
             }
-        } catch (StudentException | IllegalArgumentException e) { // of a constructor, save(), restore() or the start
+        } catch (StudentException
+                | IllegalArgumentException e) { // thrown by a constructor, save(), restore() or startup
             return "the search cannot go on: " + e.getMessage();
         }
         return recorded ? null : "no node records a sale in any state of the search";
     }
 
     /** Prints the steps that {@link #run} has found, and writes a page that shows them. Does nothing if there are none. */
-    void show(String name, Consumer<String> trace, Path page) throws IOException {
+    void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
         if (found != null) {
             found.words(model).forEach(trace);
             ViewFiles.write(ExploredTrace.of(name, Counterexample.of(model, found)), page, null);
         }
     }
 
-    /** The student's nodes. Any of them may get any sale at any time, also again. */
+    /** The cluster of the student's kernels. Any node may receive any sale at any time, even repeatedly. */
     private final class Nodes implements ExploredCluster {
         private final StateChecks checks = new Checks();
 
@@ -128,7 +130,9 @@ final class SalesSearch {
         }
     }
 
-    /** The rules of the {@link Ledger}, which is their memory. */
+    /**
+     * Checks the rules of {@link Ledger} at each step. The ledger is the memory that the search keeps for these checks.
+     */
     private final class Checks implements StateChecks {
         @Override
         public Object begin() {
@@ -146,7 +150,7 @@ final class SalesSearch {
             for (Notice notice : step.notices()) {
                 if (notice instanceof Sale.Recorded sale) {
                     recorded = true;
-                    String wrong = ledger.refusal(step.node(), sale.id(), sold);
+                    String wrong = ledger.findViolation(step.node(), sale.id(), sold);
                     if (wrong != null) {
                         broken.accept(new BrokenProperty(
                                 Ledger.PROPERTY, "node " + step.node().number() + " " + wrong));
@@ -171,7 +175,7 @@ final class SalesSearch {
                 long disks = facts.stream()
                         .filter(onDisk -> ((List<?>) onDisk).contains(sale))
                         .count();
-                String risk = Ledger.atRisk(sale, disks, facts.size());
+                String risk = Ledger.findDurabilityViolation(sale, disks, facts.size());
                 if (risk != null) {
                     return List.of(new BrokenProperty(Ledger.PROPERTY, risk));
                 }
@@ -180,7 +184,9 @@ final class SalesSearch {
         }
     }
 
-    /** Returns the state in which a timer of the first node has fired, and all that followed has happened. */
+    /**
+     * Returns the state after the first node's timer has fired and all resulting messages and writes have completed.
+     */
     private SystemState afterElection() {
         SystemState state = model.initial().get(0);
         List<Step.Kind> kinds = List.of(Step.Kind.TIMER);

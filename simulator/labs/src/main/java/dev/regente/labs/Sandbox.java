@@ -18,8 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Starts programs without network, and without access to the user's files and processes. Linux offers this to every
- * user by its namespaces, unless the system forbids them. Elsewhere programs start as they are.
+ * Runs programs without access to the network or to the user's files and processes. It uses Linux user namespaces,
+ * which need no privileges unless the system disables them. Where they are unavailable, programs run without isolation.
  */
 final class Sandbox implements AutoCloseable {
     private static final List<String> SYSTEM = List.of(
@@ -30,14 +30,14 @@ final class Sandbox implements AutoCloseable {
     private final List<String> prefix;
 
     /** Why Linux has refused the sandbox; null if it has not. */
-    private String refusal;
+    private String startError;
 
     private Sandbox(Path directory, List<String> prefix) {
         this.directory = directory;
         this.prefix = prefix;
     }
 
-    /** Finds out whether this system has a sandbox. */
+    /** Creates a sandbox, or one that does not {@linkplain #isolates isolate} if this system cannot provide it. */
     static Sandbox create() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Sandbox sandbox = new Sandbox(directory, prefix(directory));
@@ -46,16 +46,19 @@ final class Sandbox implements AutoCloseable {
             return sandbox;
         }
         Sandbox none = new Sandbox(directory, List.of());
-        none.refusal = System.getProperty("os.name").equals("Linux") ? failure : null;
+        none.startError = System.getProperty("os.name").equals("Linux") ? failure : null;
         return none;
     }
 
     /** Returns why there is no sandbox, and how to get one. */
-    String remedy(Words words) {
-        return refusal == null ? words.say("sandbox-needs-linux") : words.say("sandbox-refused", refusal);
+    String explainUnavailable(LocalizedTexts texts) {
+        return startError == null ? texts.format("sandbox-needs-linux") : texts.format("sandbox-refused", startError);
     }
 
-    /** Starts programs as the user nobody, for root in a container without namespaces. They keep the network. */
+    /**
+     * Creates a sandbox that runs programs as the user {@code nobody}, for root in a container without namespaces. The
+     * programs keep network access.
+     */
     static Sandbox asNobody() throws IOException {
         Path directory = Files.createTempDirectory("regente-lab");
         Files.createDirectory(directory.resolve("empty"));
@@ -64,25 +67,28 @@ final class Sandbox implements AutoCloseable {
                 directory, List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--no-new-privs"));
     }
 
-    /** Whether programs are kept from the network and the user's files. */
+    /** Returns whether programs run with reduced access. If false, they have all rights of the current user. */
     boolean isolates() {
         return !prefix.isEmpty();
     }
 
-    /** Returns the command that runs this one in the sandbox. */
+    /** Wraps a command so that it runs in the sandbox. */
     List<String> command(List<String> command) {
         List<String> all = new ArrayList<>(prefix);
         all.addAll(command);
         return all;
     }
 
-    /** Returns the command that runs this one in a sandbox with the system's programs and these paths, and without Java and Regente. */
+    /**
+     * Wraps a command so that it runs in a sandbox that exposes the system's programs and the given paths, but not Java
+     * and Regente.
+     */
     List<String> command(List<String> command, List<Path> visible) {
         int root = prefix.indexOf(directory.resolve("root").toString());
         if (root < 0) {
             return command(command);
         }
-        Set<String> paths = system();
+        Set<String> paths = systemPaths();
         visible.forEach(path -> add(path, paths));
         return Stream.of(prefix.subList(0, root + 1), paths, List.of("--"), command)
                 .flatMap(Collection::stream)
@@ -119,14 +125,14 @@ final class Sandbox implements AutoCloseable {
                 "sh",
                 script.toString(),
                 Files.createDirectory(directory.resolve("root")).toString()));
-        prefix.addAll(visible());
+        prefix.addAll(defaultVisiblePaths());
         prefix.add("--");
         return prefix;
     }
 
-    /** The system's programs, this Java, and the classes of this program. */
-    private static Set<String> visible() throws IOException {
-        Set<String> paths = system();
+    /** Returns the paths that the sandbox exposes by default: the system's programs, this JDK and the class path. */
+    private static Set<String> defaultVisiblePaths() throws IOException {
+        Set<String> paths = systemPaths();
         Path java = Path.of(System.getProperty("java.home"));
         add(java, paths);
         try (Stream<Path> files = Files.walk(java, 4)) {
@@ -147,7 +153,7 @@ final class Sandbox implements AutoCloseable {
         return paths;
     }
 
-    private static Set<String> system() {
+    private static Set<String> systemPaths() {
         Set<String> paths = new LinkedHashSet<>();
         SYSTEM.stream().filter(path -> Files.exists(Path.of(path))).forEach(paths::add);
         return paths;
@@ -162,7 +168,7 @@ final class Sandbox implements AutoCloseable {
         paths.add(path.toString());
     }
 
-    /** Returns why no program starts in the sandbox; null if one does. */
+    /** Tries to start a program in the sandbox. Returns the error, or null on success. */
     private String probe() {
         try {
             Process process = new ProcessBuilder(command(List.of("true")))
@@ -171,8 +177,8 @@ final class Sandbox implements AutoCloseable {
                     .start();
             process.getOutputStream().close();
             if (process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS)) {
-                String said = new String(Files.readAllBytes(directory.resolve("probe")), StandardCharsets.UTF_8);
-                return process.exitValue() == 0 ? null : PlainText.brief(said.strip());
+                String output = new String(Files.readAllBytes(directory.resolve("probe")), StandardCharsets.UTF_8);
+                return process.exitValue() == 0 ? null : PlainText.truncate(output.strip());
             }
             process.destroyForcibly();
         } catch (IOException e) {

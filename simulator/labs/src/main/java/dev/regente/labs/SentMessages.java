@@ -12,7 +12,12 @@ final class SentMessages {
     private final Map<Long, Integer> numbers = new HashMap<>(); // looked up, never iterated
     private final boolean search;
 
-    /** @param search whether equal messages get the same number, without which a search would find no equal states */
+    /**
+     * Creates an empty store.
+     *
+     * @param search whether equal messages get the same number; a search needs this to recognize states that it has
+     *     already visited
+     */
     SentMessages(boolean search) {
         this.search = search;
     }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Reads dates as Moodle writes them for people, in English and Portuguese: the weekday and the month are words. */
+/** Parses the dates in Moodle's grade sheets, in English and Portuguese. They spell out the weekday and the month. */
 final class SheetDate {
     private static final List<String> MONTHS = List.of(
             "january janeiro",
@@ -33,9 +33,12 @@ final class SheetDate {
 
     private SheetDate() {}
 
-    /** Returns the time in the time zone of this machine, which is also that of the deadline; null if it is no date. */
+    /**
+     * Parses a date in this machine's time zone, which is also used for the deadline. Returns null if the text is not a
+     * date.
+     */
     static Instant read(String text) {
-        String plain = PlainText.simple(text).replaceAll("[^a-z0-9:]+", " ").strip();
+        String plain = PlainText.normalize(text).replaceAll("[^a-z0-9:]+", " ").strip();
         Matcher parts = DAY_FIRST.matcher(plain);
         if (!parts.matches()) {
             parts = MONTH_FIRST.matcher(plain);

@@ -12,11 +12,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Finds pairs of submissions that share much of their code, regardless of names and comments, and submissions that share
- * it with a published solution. Code of the starter classes is not counted. A pair is a reason to look, not a proof.
+ * Detects possible plagiarism: finds submissions that share much of their code with each other or with a published
+ * solution, ignoring names, comments and starter code. A match is a reason for review, not a proof.
  */
 final class Similarity {
-    /** What anybody can add to a copy, or remove from it, without a thought. */
+    /** Tokens that are ignored, because adding or removing them is a trivial way to disguise a copy. */
     private static final Set<String> IGNORED = Set.of("public private protected final this Override { } @".split(" "));
 
     private static final Set<String> KEPT_NAMES =
@@ -27,37 +27,37 @@ final class Similarity {
     private static final int SEQUENCE_LENGTH = 14;
 
     private final Set<Integer> common = new TreeSet<>();
-    private final List<Program> programs = new ArrayList<>();
+    private final List<Fingerprint> programs = new ArrayList<>();
 
     /** A program to compare, as the hashes of its sequences of tokens, in their order. */
-    record Program(String name, List<Integer> sequences, boolean published) {
-        static Program of(String name, List<? extends SourceFile> sources) {
-            return new Program(name, Similarity.sequences(sources), false);
+    record Fingerprint(String name, List<Integer> sequences, boolean published) {
+        static Fingerprint of(String name, List<? extends SourceFile> sources) {
+            return new Fingerprint(name, Similarity.sequences(sources), false);
         }
     }
 
     /** Two similar programs, and the percentage of the smaller one that is also in the other. */
-    record Pair(Program first, Program second, int percent) {}
+    record Pair(Fingerprint first, Fingerprint second, int percent) {}
 
     /** Excludes the code that all students were given. */
     void exclude(SourceFile source) {
         common.addAll(sequences(List.of(source)));
     }
 
-    void add(Program program) {
+    void add(Fingerprint program) {
         List<Integer> own = program.sequences().stream()
                 .filter(sequence -> !common.contains(sequence))
                 .toList();
-        programs.add(new Program(program.name(), own, program.published()));
+        programs.add(new Fingerprint(program.name(), own, program.published()));
     }
 
     /** Returns all pairs with at least this similarity, the most similar first. */
-    List<Pair> atLeast(int percent) {
+    List<Pair> findPairs(int percent) {
         List<Pair> pairs = new ArrayList<>();
         for (int i = 0; i < programs.size(); i++) {
-            Program first = programs.get(i);
+            Fingerprint first = programs.get(i);
             Set<Integer> ofFirst = new HashSet<>(first.sequences()); // looked up, never iterated
-            for (Program second : programs.subList(i + 1, programs.size())) {
+            for (Fingerprint second : programs.subList(i + 1, programs.size())) {
                 int size = Math.min(first.sequences().size(), second.sequences().size());
                 if (size >= SEQUENCE_LENGTH && !(first.published() && second.published())) {
                     int shared = (int) second.sequences().stream()
@@ -77,17 +77,18 @@ final class Similarity {
     private static List<Integer> sequences(List<? extends SourceFile> sources) {
         Set<Integer> sequences = new TreeSet<>();
         for (SourceFile source : sources) {
-            List<String> words = source instanceof PythonSource python ? python.words() : words(source.tokens());
-            for (int i = 0; i + SEQUENCE_LENGTH <= words.size(); i++) {
-                sequences.add(words.subList(i, i + SEQUENCE_LENGTH).hashCode());
+            List<String> normalized =
+                    source instanceof PythonSource python ? python.normalizedTokens() : normalize(source.tokens());
+            for (int i = 0; i + SEQUENCE_LENGTH <= normalized.size(); i++) {
+                sequences.add(normalized.subList(i, i + SEQUENCE_LENGTH).hashCode());
             }
         }
         return List.copyOf(sequences);
     }
 
-    /** Returns the tokens that make a program, without its names and numbers, and without what it prints. */
-    private static List<String> words(List<String> tokens) {
-        List<String> words = new ArrayList<>();
+    /** Replaces identifiers and numbers with placeholders, and drops print statements and ignored tokens. */
+    private static List<String> normalize(List<String> tokens) {
+        List<String> normalized = new ArrayList<>();
         for (int i = 0; i < tokens.size(); i++) {
             String token = tokens.get(i);
             if (token.equals("System")) {
@@ -97,13 +98,13 @@ final class Similarity {
             } else if (!IGNORED.contains(token)
                     && !(token.equals(".") && i > 0 && tokens.get(i - 1).equals("this"))) {
                 boolean name = JavaSource.isName(token) && !KEPT_NAMES.contains(token);
-                words.add(name ? "x" : Character.isDigit(token.charAt(0)) ? "0" : token);
+                normalized.add(name ? "x" : Character.isDigit(token.charAt(0)) ? "0" : token);
             }
         }
-        return words;
+        return normalized;
     }
 
-    /** Adds the solutions that are public in the repository. This program has only the hashes of their sequences. */
+    /** Adds the solutions that are public in Regente's repository. Only their hashes are bundled, not their code. */
     void addPublished() {
         Resources.text(Similarity.class, "published.txt").lines().forEach(line -> {
             String[] parts = line.split(" ");
@@ -112,12 +113,13 @@ final class Similarity {
                     .map(hash -> Integer.parseUnsignedInt(hash, Character.MAX_RADIX))
                     .sorted()
                     .toList();
-            add(new Program(parts[0], sequences, true));
+            add(new Fingerprint(parts[0], sequences, true));
         });
     }
 
     /**
-     * Writes the hashes of published solutions, when this program is built. The starter of a lab may solve another one.
+     * Writes the hashes of the published solutions during the build. Starters are included, because the starter of one
+     * lab may solve another.
      *
      * @param arguments the file to write, a directory, and the directories in it that have solutions
      */

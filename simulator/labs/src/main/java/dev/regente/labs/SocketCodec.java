@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The messages of a student's kernel on the network: the JSON of the kernel protocol in both languages, so that a
- * record in Java and a dataclass in Python with the same names understand each other.
+ * Encodes the messages of a student's kernel for the network. Java and Python use the same JSON format, so a Java
+ * record and a Python dataclass with the same names are compatible.
  */
 record SocketCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
     static final SocketCodec PYTHON = new SocketCodec(JsonMessage::new);

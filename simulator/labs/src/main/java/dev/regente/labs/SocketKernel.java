@@ -17,24 +17,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Runs a student's kernel on a real node. In a simulation the network exists before the first event, and most labs lose
- * no messages; so the kernel starts only when the running peers are connected. All its stores share one journal.
+ * Adapts a student's kernel to a real node. Most labs assume, as in the simulator, that the network is up from the
+ * start and loses no messages, so the student's kernel is started only after the running peers have connected. All of
+ * its stores are written to one journal.
  */
 final class SocketKernel implements Kernel<Object> {
     /** The only store of the node. */
     static final String STORE = "records";
 
     private static final String WAIT = "$wait";
-    private static final int MAX_EARLY_EVENTS = 10_000;
+    private static final int MAX_BUFFERED_EVENTS = 10_000;
 
     /** Published when the student's kernel starts. */
-    record Begun() implements Notice {}
+    record KernelStarted() implements Notice {}
 
     /** Published when a connection with a peer opens or closes. */
     record Connected(NodeId peer, boolean up) implements Notice {}
 
     /** Published for each message that the student's kernel sends or receives, if they are shown. */
-    record Passed(NodeId from, NodeId to, Object message) implements Notice {}
+    record MessageSeen(NodeId from, NodeId to, Object message) implements Notice {}
 
     /** Published when the student's kernel has thrown an exception. It gets no more events. */
     record Failed(String reason) implements Notice {}
@@ -44,15 +45,15 @@ final class SocketKernel implements Kernel<Object> {
     private final long waitNanos;
     private final boolean showsMessages;
     private final Set<NodeId> connected = new TreeSet<>();
-    private final List<Event<Object>> early = new ArrayList<>();
-    private boolean begun;
+    private final List<Event<Object>> bufferedEvents = new ArrayList<>();
+    private boolean kernelStarted;
     private boolean failed;
 
     /**
      * Creates the kernel of a node.
      *
      * @param waitNanos after this time it starts without the missing peers; 0 to wait for all
-     * @param showsMessages whether it publishes {@link Passed}
+     * @param showsMessages whether it publishes {@link MessageSeen}
      */
     @SuppressWarnings("unchecked") // it gets only messages that its own codec has read
     SocketKernel(Kernel<?> student, Setting setting, long waitNanos, boolean showsMessages) {
@@ -69,24 +70,24 @@ final class SocketKernel implements Kernel<Object> {
         } else if (event instanceof Event.LinkDown<Object> down && connected.remove(down.peer())) {
             host.publish(new Connected(down.peer(), false));
         }
-        if (begun) {
+        if (kernelStarted) {
             deliver(event, host);
             return;
         }
         if (event instanceof Event.Started<Object> started) {
-            early.add(new Event.Started<>(byStore(started.restored()), started.identity()));
+            bufferedEvents.add(new Event.Started<>(splitByStore(started.restored()), started.identity()));
             if (waitNanos > 0) {
                 host.startTimer(WAIT, waitNanos, waitNanos);
             }
-        } else if (!(event instanceof Event.TimerFired) && early.size() < MAX_EARLY_EVENTS) {
-            early.add(event);
+        } else if (!(event instanceof Event.TimerFired) && bufferedEvents.size() < MAX_BUFFERED_EVENTS) {
+            bufferedEvents.add(event);
         }
         if (event instanceof Event.TimerFired || connected.size() == setting.size() - 1) {
-            begun = true;
+            kernelStarted = true;
             host.stopTimer(WAIT);
-            host.publish(new Begun());
-            early.forEach(each -> deliver(each, host));
-            early.clear();
+            host.publish(new KernelStarted());
+            bufferedEvents.forEach(each -> deliver(each, host));
+            bufferedEvents.clear();
         }
     }
 
@@ -94,7 +95,7 @@ final class SocketKernel implements Kernel<Object> {
         try {
             if (!failed) {
                 if (showsMessages && event instanceof Event.Received<Object> received) {
-                    host.publish(new Passed(received.from(), setting.self(), received.message()));
+                    host.publish(new MessageSeen(received.from(), setting.self(), received.message()));
                 }
                 student.on(event, new StudentHost(host));
             }
@@ -105,7 +106,7 @@ final class SocketKernel implements Kernel<Object> {
         }
     }
 
-    private static Restored byStore(Restored journal) {
+    private static Restored splitByStore(Restored journal) {
         Map<String, List<Value>> stores = new TreeMap<>();
         for (Value each : journal.all(STORE)) {
             Value.Rec write = (Value.Rec) each;
@@ -124,7 +125,10 @@ final class SocketKernel implements Kernel<Object> {
         throw new UnsupportedOperationException("a real node is never restored");
     }
 
-    /** Refuses what the simulator refuses, and writes all stores to the journal. */
+    /**
+     * The host that the student's kernel sees. It rejects unknown recipients as the simulator does, and writes all
+     * stores to the journal.
+     */
     private final class StudentHost implements Host<Object> {
         private final Host<Object> host;
 
@@ -145,7 +149,7 @@ final class SocketKernel implements Kernel<Object> {
             }
             host.send(to, message);
             if (showsMessages) {
-                host.publish(new Passed(setting.self(), to, message));
+                host.publish(new MessageSeen(setting.self(), to, message));
             }
         }
 

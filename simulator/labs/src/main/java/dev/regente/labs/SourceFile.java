@@ -9,6 +9,6 @@ interface SourceFile {
 
     String text();
 
-    /** Names, numbers, texts and signs, in their order, without comments. */
+    /** Returns the identifiers, keywords, literals and symbols in order, without comments. */
     List<String> tokens();
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Collects the Java and Python files of a submission from folders and archives, also from archives in archives. */
+/** Collects the Java and Python files of a submission from folders and archives, including nested archives. */
 final class Sources {
     static final int MAX_ENTRIES = 20_000;
 
@@ -18,12 +18,13 @@ final class Sources {
     private static final int MAX_DEPTH = 3;
     private static final int MAX_BYTES = 1_000_000;
 
-    private static final Pattern NOT_OWN_PYTHON = Pattern.compile("(^|[/_])regente\\.py$|(^|/)(site-packages|venv)/");
+    private static final Pattern PYTHON_LIBRARY_FILE =
+            Pattern.compile("(^|[/_])regente\\.py$|(^|/)(site-packages|venv)/");
 
     private final List<JavaSource> files = new ArrayList<>();
     private final List<PythonSource> python = new ArrayList<>();
     private final List<String> others = new ArrayList<>();
-    private final Archives archives = new Archives();
+    private final ArchiveReader archives = new ArchiveReader();
     private final boolean opensTar;
     private int bytes;
     private int pythonBytes;
@@ -34,22 +35,22 @@ final class Sources {
     }
 
     /**
-     * Reads all files that end in {@code .java}, in upper or lower case. Tar archives are opened only if there
-     * is no source outside them: beside a solution they are mostly backups.
+     * Reads all Java and Python files, ignoring the case of their extensions. Tar archives are opened only if there is
+     * no source file outside them, because next to a solution they are usually backups.
      *
      * @throws IOException if one cannot be read, or there are too many; the message says which
      */
-    static Sources of(List<Path> places) throws IOException {
-        Sources sources = of(places, false);
-        return sources.all().isEmpty() && sources.others.stream().anyMatch(Archives::isTar)
-                ? of(places, true)
+    static Sources of(List<Path> paths) throws IOException {
+        Sources sources = of(paths, false);
+        return sources.all().isEmpty() && sources.others.stream().anyMatch(ArchiveReader::isTar)
+                ? of(paths, true)
                 : sources;
     }
 
-    private static Sources of(List<Path> places, boolean opensTar) throws IOException {
+    private static Sources of(List<Path> paths, boolean opensTar) throws IOException {
         Sources sources = new Sources(opensTar);
-        for (Path place : places) {
-            sources.add(place);
+        for (Path path : paths) {
+            sources.add(path);
         }
         return sources;
     }
@@ -71,25 +72,25 @@ final class Sources {
         return all;
     }
 
-    /** The names of the files of other kinds, which nobody reads: texts, pictures, archives such as {@code .rar}. */
+    /** Returns the names of the files that were not read, such as documents, images and {@code .rar} archives. */
     List<String> others() {
         return others;
     }
 
-    private void add(Path place) throws IOException {
-        if (!Files.isDirectory(place)) {
-            addFile(place.getFileName().toString(), place);
+    private void add(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            addFile(path.getFileName().toString(), path);
             return;
         }
         List<Path> found;
-        try (var all = Files.walk(place)) { // does not follow links, which could lead to other people's files
+        try (var all = Files.walk(path)) { // does not follow links, which could lead to other people's files
             found = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
                     .limit(MAX_ENTRIES + 1)
                     .sorted()
                     .toList();
         }
         for (Path file : found) {
-            addFile(place.relativize(file).toString().replace('\\', '/'), file);
+            addFile(path.relativize(file).toString().replace('\\', '/'), file);
         }
     }
 
@@ -106,18 +107,18 @@ final class Sources {
         } else if (isMetadata(name)) {
             return;
         } else if (kind.endsWith(".java") || kind.endsWith(".java.txt")) {
-            addSource(name, content);
+            addJava(name, content);
         } else if ((kind.endsWith(".py") || kind.endsWith(".py.txt"))
-                && !NOT_OWN_PYTHON.matcher(kind).find()) {
+                && !PYTHON_LIBRARY_FILE.matcher(kind).find()) {
             addPython(name, content);
-        } else if ((Archives.isZip(name) || (opensTar && Archives.isTar(name))) && depth < MAX_DEPTH) {
+        } else if ((ArchiveReader.isZip(name) || (opensTar && ArchiveReader.isTar(name))) && depth < MAX_DEPTH) {
             archives.read(name, content, (path, written, in) -> addContent(path, in, depth + 1));
         } else {
             others.add(name);
         }
     }
 
-    private void addSource(String name, InputStream content) throws IOException {
+    private void addJava(String name, InputStream content) throws IOException {
         byte[] text = content.readNBytes(MAX_BYTES - bytes + 1);
         bytes += text.length;
         if (bytes > MAX_BYTES) {
@@ -128,7 +129,10 @@ final class Sources {
         files.add(JavaSource.of(name, PlainText.decode(text)));
     }
 
-    /** Files past the limits are not read, so that scripts beside a solution in Java never cost its grade. */
+    /**
+     * Adds a Python file. Files beyond the limits are skipped instead of rejected, so that scripts next to a Java
+     * solution cannot prevent its grading.
+     */
     private void addPython(String name, InputStream content) throws IOException {
         byte[] text = content.readNBytes(MAX_BYTES - pythonBytes + 1);
         if (pythonBytes + text.length > MAX_BYTES || python.size() == MAX_FILES) {

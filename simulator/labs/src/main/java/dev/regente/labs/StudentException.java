@@ -2,9 +2,12 @@ package dev.regente.labs;
 
 import java.util.List;
 
-/** What a student's class threw, with the line of that class and without the lines of the simulator. */
+/**
+ * An exception from a student's class. Its stack trace has only the line in that class, and none of the simulator's
+ * frames.
+ */
 final class StudentException extends RuntimeException {
-    private static final List<String> OURS = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
+    private static final List<String> FRAMEWORK_PACKAGES = List.of("java.", "javax.", "jdk.", "sun.", "dev.regente.");
 
     /** Creates the exception. The stack trace has the given line, or none. */
     StudentException(String text, StackTraceElement... line) {
@@ -14,13 +17,14 @@ final class StudentException extends RuntimeException {
     }
 
     static StudentException of(Throwable thrown) {
-        return new StudentException(PlainText.brief(String.valueOf(thrown)), line(thrown.getStackTrace()));
+        return new StudentException(
+                PlainText.truncate(String.valueOf(thrown)), findStudentFrame(thrown.getStackTrace()));
     }
 
-    /** Returns the innermost line of a student's class; an empty array if there is none. */
-    static StackTraceElement[] line(StackTraceElement... trace) {
+    /** Returns the innermost stack frame that belongs to a student's class, or an empty array if there is none. */
+    static StackTraceElement[] findStudentFrame(StackTraceElement... trace) {
         for (StackTraceElement frame : trace) {
-            if (OURS.stream().noneMatch(frame.getClassName()::startsWith)) {
+            if (FRAMEWORK_PACKAGES.stream().noneMatch(frame.getClassName()::startsWith)) {
                 // without the names of class loader and module
                 return new StackTraceElement[] {
                     new StackTraceElement(

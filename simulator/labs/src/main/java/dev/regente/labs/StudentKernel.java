@@ -12,30 +12,31 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** A student's kernel. Reports what it throws with the line of the student's class, and what it prints.
+/**
+ * Wraps a student's kernel to capture what it prints, and to rethrow its exceptions as {@link StudentException}.
  *
  * @param kernel the object of the student's class
  */
-record StudentKernel(Identities identities, Kernel<Object> kernel) implements Kernel<Object> {
+record StudentKernel(Interner interner, Kernel<Object> kernel) implements Kernel<Object> {
 
     /** Creates a kernel with the constructor of the student's class. */
     @SuppressWarnings("unchecked") // a kernel gets only messages that kernels of its class sent
-    static StudentKernel create(Constructor<?> constructor, Setting setting, Identities identities) {
-        return new StudentKernel(identities, (Kernel<Object>) guard(() -> {
+    static StudentKernel create(Constructor<?> constructor, Setting setting, Interner interner) {
+        return new StudentKernel(interner, (Kernel<Object>) wrapExceptions(() -> {
             try {
-                return constructor.newInstance(identities.of(setting));
+                return constructor.newInstance(interner.intern(setting));
             } catch (InvocationTargetException e) {
                 Throwable cause = e.getCause();
                 throw new StudentException(
-                        PlainText.brief("the constructor threw " + cause),
-                        StudentException.line(cause.getStackTrace()));
+                        PlainText.truncate("the constructor threw " + cause),
+                        StudentException.findStudentFrame(cause.getStackTrace()));
             } catch (ReflectiveOperationException e) {
                 throw new IllegalStateException(e);
             }
         }));
     }
 
-    private static <T> T guard(Supplier<T> step) {
+    private static <T> T wrapExceptions(Supplier<T> step) {
         try {
             return step.get();
         } catch (StudentException e) {
@@ -47,26 +48,27 @@ record StudentKernel(Identities identities, Kernel<Object> kernel) implements Ke
 
     @Override
     public void on(Event<Object> event, Host<Object> host) {
-        Consumer<String> before = Printed.to(line -> host.explain(Explanation.of("prints", "text", line)));
+        Consumer<String> before =
+                OutputCapture.redirectTo(line -> host.explain(Explanation.of("prints", "text", line)));
         try {
-            guard(() -> {
-                kernel.on(identities.of(event), host);
+            wrapExceptions(() -> {
+                kernel.on(interner.intern(event), host);
                 return null;
             });
         } finally {
-            Printed.to(before);
+            OutputCapture.redirectTo(before);
         }
     }
 
     @Override
     public Value save() {
-        return guard(() -> Objects.requireNonNull(kernel.save(), "save() returned null"));
+        return wrapExceptions(() -> Objects.requireNonNull(kernel.save(), "save() returned null"));
     }
 
     @Override
     public void restore(Value state) {
-        guard(() -> {
-            kernel.restore(Identities.of(state));
+        wrapExceptions(() -> {
+            kernel.restore(Interner.intern(state));
             return null;
         });
     }

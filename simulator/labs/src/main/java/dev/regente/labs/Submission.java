@@ -18,20 +18,23 @@ import java.util.stream.Stream;
  *
  * @param id the student's number on the learning platform, or the name if there is no number
  * @param files folders, zip files, Java files and others
- * @param late as marked by the platform, or by the time when it was handed in
- * @param penalty the percentage of the points that this costs
+ * @param late whether the platform marked it as late, or it was submitted after the deadline
+ * @param penalty the percentage of the points that is deducted for lateness
  */
 record Submission(String id, String name, List<Path> files, boolean late, int penalty) {
     /** From Moodle: "Ana Souza_1234567_assignsubmission_file_Ring.java", or a folder without the last part. */
     private static final Pattern MOODLE = Pattern.compile("(.+)_(\\d+)_assignsubmission_\\w+?(_.*)?");
     /** From Canvas: "souzaana_LATE_31415_2718281_Ring.java", with the student's number, then that of the file. */
     private static final Pattern CANVAS = Pattern.compile("([^_]+)_(LATE_)?(\\d+)_(\\d+)_.+");
-    /** What students hand in, of which not all can be graded. Other files, such as the grade sheet, are the teacher's. */
+    /**
+     * Matches the file types that students submit, including some that cannot be graded. Other files, such as the grade
+     * sheet, belong to the teacher.
+     */
     private static final Pattern HANDED_IN = Pattern.compile(
             "(?i)(.+?)(\\.java|\\.py|\\.tar)?\\.(java|py|txt|zip|rar|7z|tar|gz|tgz|jar|class|pdf|docx?|odt)");
 
     private record Owner(String id, String name, boolean late) {
-        /** Returns null for a file that is no submission. */
+        /** Parses the student from a file name, or returns null if the file is not a submission. */
         static Owner of(String file, boolean isDirectory) {
             Matcher moodle = MOODLE.matcher(file);
             Matcher canvas = CANVAS.matcher(file);
@@ -50,9 +53,9 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
     /**
      * Reads all submissions in a directory, as Moodle and Canvas name them, or one folder or file for each student.
      *
-     * @param results a directory that is no submission, wherever it is
+     * @param results the output directory of the grading, which is skipped
      */
-    static List<Submission> in(Path directory, Path results) throws IOException {
+    static List<Submission> readAll(Path directory, Path results) throws IOException {
         List<Path> entries;
         try (Stream<Path> all = Files.list(directory)) {
             entries = all.filter(entry -> !isHidden(entry))
@@ -69,7 +72,7 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
                 continue;
             }
             Submission one = new Submission(owner.id(), owner.name(), List.of(entry), owner.late(), 0);
-            found.merge(owner.id(), one, Submission::with);
+            found.merge(owner.id(), one, Submission::merge);
         }
         return List.copyOf(found.values());
     }
@@ -85,7 +88,7 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
         return MOODLE.matcher(name).matches() || CANVAS.matcher(name).matches();
     }
 
-    private Submission with(Submission more) {
+    private Submission merge(Submission more) {
         List<Path> both = new ArrayList<>(files);
         both.addAll(more.files);
         return new Submission(id, name, both, late || more.late, Math.max(penalty, more.penalty));
@@ -96,47 +99,48 @@ record Submission(String id, String name, List<Path> files, boolean late, int pe
      *
      * @param time when it was handed in; null if only the platform may know that it is late
      */
-    Submission judged(Lateness lateness, Instant time) {
+    Submission withLatePenalty(LatePolicy lateness, Instant time) {
         boolean isLate = late || lateness.isLate(time);
         return new Submission(id, name, files, isLate, isLate ? lateness.penalty(time) : 0);
     }
 
     /**
-     * Returns the submission that a teacher means by a number, a name or a part of one. Students with the same full name
-     * are meant together.
+     * Finds submissions by student id, full name or part of a name. If several students have the same full name, all of
+     * them are returned.
      *
-     * @throws IllegalArgumentException if there is none, or a part fits several
+     * @throws IllegalArgumentException if nothing matches, or a partial name matches several students
      */
-    static List<Submission> named(String wanted, List<Submission> all, Words words) {
-        String simple = PlainText.simple(wanted);
+    static List<Submission> findByIdOrName(String wanted, List<Submission> all, LocalizedTexts texts) {
+        String simple = PlainText.normalize(wanted);
         List<Submission> found = all.stream()
                 .filter(each -> each.id.equals(wanted.strip())
-                        || PlainText.simple(each.name).equals(simple))
+                        || PlainText.normalize(each.name).equals(simple))
                 .toList();
         if (!found.isEmpty()) {
             return found;
         }
         found = all.stream()
-                .filter(each -> !simple.isEmpty() && PlainText.simple(each.name).contains(simple))
+                .filter(each ->
+                        !simple.isEmpty() && PlainText.normalize(each.name).contains(simple))
                 .toList();
         if (found.isEmpty()) {
-            throw new IllegalArgumentException(words.say("no-such", wanted));
+            throw new IllegalArgumentException(texts.format("no-such", wanted));
         } else if (found.size() > 1) {
             String names = found.stream()
                     .map(each -> each.name.equals(each.id) ? each.name : each.name + " (" + each.id + ")")
                     .collect(Collectors.joining(", "));
-            throw new IllegalArgumentException(words.say("many-such", wanted, names));
+            throw new IllegalArgumentException(texts.format("many-such", wanted, names));
         }
         return found;
     }
 
-    /** Returns the name of this submission's files among the results. */
+    /** Returns the base name of this submission's result file and feedback page. */
     String fileName() {
         return (name + "-" + id).replaceAll("[^\\p{L}\\p{N}]+", "-");
     }
 
-    /** Returns the time of the newest file, as this machine has it. */
-    Instant newestFile() throws IOException {
+    /** Returns the modification time of the newest file. */
+    Instant lastModified() throws IOException {
         Instant newest = Instant.EPOCH;
         for (Path entry : files) {
             try (Stream<Path> all = Files.walk(entry)) {

@@ -8,20 +8,21 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * When each submission was handed in: the date in the grade sheet, else the time of its newest file. A download may
- * give all files its own time. Then the files tell nothing, and a submission without a date has no time.
+ * Determines when each submission was handed in. It uses the date from the platform's export or the grade sheet, and
+ * otherwise the time of the newest file. File times are ignored if they appear to be the time of the download; the
+ * submission time is then unknown.
  */
 final class SubmissionTimes {
-    /** Unpacking a download takes less. */
-    private static final Duration DOWNLOAD = Duration.ofMinutes(5);
+    /** Files whose times lie within this window are assumed to come from one download. */
+    private static final Duration DOWNLOAD_WINDOW = Duration.ofMinutes(5);
 
     private final Map<String, Instant> times = new HashMap<>(); // looked up, never iterated
-    private final int all;
-    private int fromFiles;
-    private boolean ofDownload;
+    private final int submissionCount;
+    private int undatedCount;
+    private boolean hasDownloadTimes;
 
-    private SubmissionTimes(int all) {
-        this.all = all;
+    private SubmissionTimes(int submissionCount) {
+        this.submissionCount = submissionCount;
     }
 
     /**
@@ -37,26 +38,30 @@ final class SubmissionTimes {
         SubmissionTimes chosen = new SubmissionTimes(submissions.size());
         Map<String, Instant> written = new HashMap<>();
         for (Submission each : submissions) {
-            written.put(each.id(), each.newestFile());
+            written.put(each.id(), each.lastModified());
         }
-        chosen.ofDownload = areOfDownload(written.values().stream().sorted().toList(), sheet);
+        chosen.hasDownloadTimes =
+                looksLikeDownloadTimes(written.values().stream().sorted().toList(), sheet);
         for (Submission each : submissions) {
             Instant date = dates.get(each.id());
-            chosen.fromFiles += date == null ? 1 : 0;
-            chosen.times.put(each.id(), date != null ? date : chosen.ofDownload ? null : written.get(each.id()));
+            chosen.undatedCount += date == null ? 1 : 0;
+            chosen.times.put(each.id(), date != null ? date : chosen.hasDownloadTimes ? null : written.get(each.id()));
         }
         return chosen;
     }
 
-    /** Whether nearly all files have the same time, or are newer than the sheet, which lists what was handed in. */
-    private static boolean areOfDownload(List<Instant> sorted, GradeSheet sheet) {
-        int most = sorted.size() - sorted.size() / 5;
+    /**
+     * Returns whether the file times appear to be download times: nearly all are close together, or later than the
+     * grade sheet that lists the submissions.
+     */
+    private static boolean looksLikeDownloadTimes(List<Instant> sorted, GradeSheet sheet) {
+        int threshold = sorted.size() - sorted.size() / 5;
         if (sheet != null
-                && sorted.stream().filter(time -> time.isAfter(sheet.written())).count() >= most) {
+                && sorted.stream().filter(time -> time.isAfter(sheet.written())).count() >= threshold) {
             return true;
         }
-        for (int i = 0; most > 1 && i + most <= sorted.size(); i++) {
-            if (!sorted.get(i + most - 1).isAfter(sorted.get(i).plus(DOWNLOAD))) {
+        for (int i = 0; threshold > 1 && i + threshold <= sorted.size(); i++) {
+            if (!sorted.get(i + threshold - 1).isAfter(sorted.get(i).plus(DOWNLOAD_WINDOW))) {
                 return true;
             }
         }
@@ -68,8 +73,10 @@ final class SubmissionTimes {
         return times.get(submission.id());
     }
 
-    /** Returns what the teacher should know about the times; null if all are from the sheet. */
-    String warning(Words words) {
-        return fromFiles == 0 ? null : words.say(ofDownload ? "times-unknown" : "times-of-files", fromFiles, all);
+    /** Returns a warning for the teacher if some submissions have no recorded date, or null if all have one. */
+    String warning(LocalizedTexts texts) {
+        return undatedCount == 0
+                ? null
+                : texts.format(hasDownloadTimes ? "times-unknown" : "times-of-files", undatedCount, submissionCount);
     }
 }

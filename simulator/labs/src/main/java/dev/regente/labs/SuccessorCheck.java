@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Checks that nodes send only to their successor. They learn other ids from messages. */
+/**
+ * Checks that the nodes of a ring send messages only to their successor. They can learn other ids only from messages.
+ */
 final class SuccessorCheck implements Checker {
     private final Map<NodeId, NodeId> successors = new TreeMap<>();
 
-    /** Returns the setting for a kernel, with only its successor as other node. */
+    /** Records a node's successor, and returns a setting that lists only the node and that successor. */
     Setting restrict(Setting setting) {
         NodeId successor = setting.ahead(1);
         successors.put(setting.self(), successor);

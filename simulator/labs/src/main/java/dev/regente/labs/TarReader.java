@@ -29,7 +29,7 @@ final class TarReader {
         for (int i = 0; i < BLOCK; i++) {
             sum += i >= CHECKSUM_AT && i < CHECKSUM_AT + 8 ? ' ' : block[i] & 0xff;
         }
-        return sum == number(block, CHECKSUM_AT, 8);
+        return sum == readOctal(block, CHECKSUM_AT, 8);
     }
 
     /**
@@ -37,18 +37,18 @@ final class TarReader {
      *
      * @throws IllegalArgumentException if it is damaged
      */
-    static void read(InputStream in, Archives.Visitor visitor) throws IOException {
+    static void read(InputStream in, ArchiveReader.Visitor visitor) throws IOException {
         String longName = null;
         for (byte[] header = in.readNBytes(BLOCK); header.length > 0 && header[0] != 0; header = in.readNBytes(BLOCK)) {
-            if (!isHeader(header) || number(header, 124, 12) < 0) {
+            if (!isHeader(header) || readOctal(header, 124, 12) < 0) {
                 throw new IllegalArgumentException("bad tar header");
             }
-            long size = number(header, 124, 12);
+            long size = readOctal(header, 124, 12);
             InputStream content = new Entry(in, size);
             byte type = header[156];
             if (type == 'L') {
                 byte[] name = content.readNBytes(MAX_EXTENSION);
-                longName = text(name, 0, name.length);
+                longName = readString(name, 0, name.length);
             } else if (type == 'x') {
                 Matcher path = PAX_PATH.matcher(new String(content.readNBytes(MAX_EXTENSION), StandardCharsets.UTF_8));
                 longName = path.find() ? path.group(1) : null;
@@ -56,7 +56,7 @@ final class TarReader {
                 if (type == '0' || type == 0) {
                     visitor.file(
                             longName == null ? name(header) : longName,
-                            FileTime.from(number(header, 136, 12), TimeUnit.SECONDS),
+                            FileTime.from(readOctal(header, 136, 12), TimeUnit.SECONDS),
                             content);
                 }
                 longName = null;
@@ -67,21 +67,21 @@ final class TarReader {
     }
 
     private static String name(byte[] header) {
-        boolean hasPrefix = text(header, 257, 6).equals("ustar");
-        return (hasPrefix ? text(header, 345, 155) + "/" : "") + text(header, 0, 100);
+        boolean hasPrefix = readString(header, 257, 6).equals("ustar");
+        return (hasPrefix ? readString(header, 345, 155) + "/" : "") + readString(header, 0, 100);
     }
 
-    private static String text(byte[] bytes, int from, int most) {
+    private static String readString(byte[] bytes, int from, int maxLength) {
         int length = 0;
-        while (length < most && bytes[from + length] != 0) {
+        while (length < maxLength && bytes[from + length] != 0) {
             length++;
         }
         return new String(bytes, from, length, StandardCharsets.UTF_8);
     }
 
     /** Reads an octal number; -1 if there is none. */
-    private static long number(byte[] header, int from, int length) {
-        String digits = text(header, from, length).strip();
+    private static long readOctal(byte[] header, int from, int length) {
+        String digits = readString(header, from, length).strip();
         return digits.matches("[0-7]+") ? Long.parseLong(digits, 8) : -1;
     }
 

@@ -30,47 +30,47 @@ final class TestCommand extends LabCommand.Base {
     private Long seed;
 
     @Override
-    int run(Words words, PrintWriter out) throws IOException, Program.Unusable {
-        Lab lab = Project.lab(project, words);
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException, Program.Unusable {
+        Lab lab = Project.readLab(project, texts);
         if (only < 0 || only > lab.tests().size()) {
             throw new IllegalArgumentException(
-                    words.say("no-test", only, lab.tests().size()));
+                    texts.format("no-test", only, lab.tests().size()));
         }
         PrintStream standardOutput = System.out;
         PrintStream standardError = System.err;
-        try (Project student = Project.open(project, words)) {
-            Printed.captureStandardStreams();
-            return test(student.lab(), student, words, out);
+        try (Project student = Project.open(project, texts)) {
+            OutputCapture.captureStandardStreams();
+            return test(student.lab(), student, texts, out);
         } finally {
             System.setOut(standardOutput);
             System.setErr(standardError);
         }
     }
 
-    private int test(Lab lab, Project student, Words words, PrintWriter out) throws IOException {
-        UnsavedState unsaved = new UnsavedState(student.kernels());
+    private int test(Lab lab, Project student, LocalizedTexts texts, PrintWriter out) throws IOException {
+        UnsavedStateDetector unsaved = new UnsavedStateDetector(student.kernels());
         Judge judge = new Judge(lab, unsaved);
         if (seed != null) {
-            return show(lab.tests().get(Math.max(1, only) - 1), judge, words, out);
+            return replayRun(lab.tests().get(Math.max(1, only) - 1), judge, texts, out);
         }
         int points = 0;
         int maxPoints = 0;
         for (Lab.Test test : lab.tests()) {
             if (only == 0 || only == test.number()) {
                 Judge.Verdict verdict = judge(judge, test);
-                print(verdict, words, out);
+                print(verdict, texts, out);
                 points += verdict.points();
                 maxPoints += test.points();
             }
         }
         student.warnings().forEach(out::println);
-        student.kernels().warnings(words).forEach(out::println);
-        unsaved.warnings(words).forEach(out::println);
-        out.println(words.say("total", points, maxPoints));
+        student.kernels().warnings(texts).forEach(out::println);
+        unsaved.warnings(texts).forEach(out::println);
+        out.println(texts.format("total", points, maxPoints));
         return points == maxPoints ? LabCommand.PASSED : LabCommand.FAILED;
     }
 
-    /** Runs a test. One in which the class does not return has failed; the others go on. */
+    /** Runs a test. If the student's code hangs, this test fails and the remaining tests still run. */
     private static Judge.Verdict judge(Judge judge, Lab.Test test) {
         try {
             return HandlerWatch.get(() -> judge.judge(test, 1));
@@ -79,38 +79,42 @@ final class TestCommand extends LabCommand.Base {
         }
     }
 
-    /** Many consoles of Windows have neither a tick nor a cross, and would show a question mark for both. */
+    /** Replaces the check mark and the cross with ASCII if the console cannot show them, as on many Windows systems. */
     static String printable(Charset console, String line) {
         return console.newEncoder().canEncode(line.charAt(0))
                 ? line
                 : line.replace("\u2713", "OK").replace("\u2717", "X ");
     }
 
-    private void print(Judge.Verdict verdict, Words words, PrintWriter out) {
+    private void print(Judge.Verdict verdict, LocalizedTexts texts, PrintWriter out) {
         Lab.Test test = verdict.test();
-        String name = test.name().in(words.portuguese());
-        String line = words.say(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
+        String name = test.name().in(texts.portuguese());
+        String line = texts.format(verdict.passed() ? "passed" : "failed", test.number(), name, test.points());
         out.println(printable(Charset.forName(System.getProperty("stdout.encoding", "UTF-8")), line));
         if (!verdict.passed()) {
             String seedText = Long.toString(verdict.seed());
-            out.println(words.say(
-                    "run-failed", verdict.runs() + 1, test.seeds(1).length, seedText, words.reason(verdict.reason())));
-            String hint = verdict.hint(words);
+            out.println(texts.format(
+                    "run-failed",
+                    verdict.runs() + 1,
+                    test.seeds(1).length,
+                    seedText,
+                    texts.translate(verdict.reason())));
+            String hint = verdict.hint(texts);
             if (!hint.isEmpty()) {
                 out.println("   " + hint);
             }
             String command = command(
                     "lab", "test", project.toString(), "--test", Integer.toString(test.number()), "--seed", seedText);
-            out.println(words.say("see-it", command));
+            out.println(texts.format("see-it", command));
         }
         out.flush();
     }
 
-    private int show(Lab.Test test, Judge judge, Words words, PrintWriter out) throws IOException {
+    private int replayRun(Lab.Test test, Judge judge, LocalizedTexts texts, PrintWriter out) throws IOException {
         Path page = project.resolve("test-" + test.number() + "-seed-" + seed + ".html");
-        String reason = judge.show(test, seed, out::println, page);
-        String result = reason == null ? words.say("held") : words.reason(reason);
-        out.println(Files.exists(page) ? words.say("page", page, result) : result);
+        String reason = judge.replay(test, seed, out::println, page);
+        String result = reason == null ? texts.format("held") : texts.translate(reason);
+        out.println(Files.exists(page) ? texts.format("page", page, result) : result);
         return reason == null ? LabCommand.PASSED : LabCommand.FAILED;
     }
 }

@@ -18,16 +18,16 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The connection between the grader and the JVM of a submission: numbers, texts and plain values. No object of the
- * student's leaves that JVM. A short text that occurs again is sent as a number.
+ * The binary channel between the grader and a submission's JVM. It carries only numbers, strings and plain values, so
+ * no object of the student's classes leaves that JVM. A short string that was sent before is replaced by its index.
  *
  * <p>All methods throw {@link UncheckedIOException} if the connection has ended or is broken: most are called from
  * handlers of kernels, which cannot throw checked exceptions.
  */
 final class Wire {
     private static final int MAX_BYTES = 16 << 20;
-    private static final int MAX_KNOWN = 10_000;
-    private static final int MAX_KNOWN_LENGTH = 100;
+    private static final int MAX_CACHED_STRINGS = 10_000;
+    private static final int MAX_CACHED_LENGTH = 100;
 
     private static final RecordValues RECORDS = new RecordValues(List.of(
             Setting.class,
@@ -36,7 +36,7 @@ final class Wire {
             Lab.Test.class,
             Lab.Leader.class,
             Lab.Fixed.class,
-            FollowCheck.Rule.class,
+            FollowedLeaderCheck.Rule.class,
             ScenarioSource.class,
             ScenarioSetting.class));
 
@@ -47,8 +47,8 @@ final class Wire {
     private int next;
     private int end;
     private int size;
-    private final Map<String, Integer> knownThere = new HashMap<>(); // looked up, never iterated
-    private final List<String> knownHere = new ArrayList<>();
+    private final Map<String, Integer> sentStrings = new HashMap<>(); // looked up, never iterated
+    private final List<String> receivedStrings = new ArrayList<>();
 
     Wire(InputStream in, OutputStream out) {
         this.in = in;
@@ -64,12 +64,12 @@ final class Wire {
 
     private int read() {
         if (next == end) {
-            receive();
+            fillBuffer();
         }
         return received[next++];
     }
 
-    private void receive() {
+    private void fillBuffer() {
         try {
             int count = in.read(received);
             if (count <= 0) {
@@ -83,7 +83,7 @@ final class Wire {
     }
 
     /** Returns the exception for a message that breaks the protocol. */
-    static UncheckedIOException broken(String why) {
+    static UncheckedIOException protocolError(String why) {
         return new UncheckedIOException(new IOException(why));
     }
 
@@ -98,7 +98,7 @@ final class Wire {
         }
     }
 
-    Wire number(long value) {
+    Wire writeLong(long value) {
         long rest = (value << 1) ^ (value >> 63);
         while ((rest & ~0x7FL) != 0) {
             write((int) (rest & 0x7F) | 0x80);
@@ -108,7 +108,7 @@ final class Wire {
         return this;
     }
 
-    long number() {
+    long readLong() {
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             int octet = read();
@@ -117,79 +117,79 @@ final class Wire {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw broken("an integer of more than ten bytes");
+        throw protocolError("an integer of more than ten bytes");
     }
 
-    int integer() {
-        long value = number();
+    int readInt() {
+        long value = readLong();
         if (value != (int) value) {
-            throw broken(value + " is too large");
+            throw protocolError(value + " is too large");
         }
         return (int) value;
     }
 
-    Wire flag(boolean value) {
-        return number(value ? 1 : 0);
+    Wire writeBoolean(boolean value) {
+        return writeLong(value ? 1 : 0);
     }
 
-    boolean flag() {
-        return number() != 0;
+    boolean readBoolean() {
+        return readLong() != 0;
     }
 
-    Wire text(String text) {
-        Integer known = knownThere.get(text);
+    Wire writeString(String text) {
+        Integer known = sentStrings.get(text);
         if (known != null) {
-            return number(known);
+            return writeLong(known);
         }
-        number(0);
-        if (text.length() <= MAX_KNOWN_LENGTH && knownThere.size() < MAX_KNOWN) {
-            knownThere.put(text, knownThere.size() + 1);
+        writeLong(0);
+        if (text.length() <= MAX_CACHED_LENGTH && sentStrings.size() < MAX_CACHED_STRINGS) {
+            sentStrings.put(text, sentStrings.size() + 1);
         }
-        return bytes(text.getBytes(StandardCharsets.UTF_8));
+        return writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    String text() {
-        int known = integer();
-        if (known < 0 || known > knownHere.size()) {
-            throw broken("there is no text " + known);
+    String readString() {
+        int known = readInt();
+        if (known < 0 || known > receivedStrings.size()) {
+            throw protocolError("there is no text " + known);
         } else if (known > 0) {
-            return knownHere.get(known - 1);
+            return receivedStrings.get(known - 1);
         }
-        String text = new String(bytes(), StandardCharsets.UTF_8);
-        if (text.length() <= MAX_KNOWN_LENGTH && knownHere.size() < MAX_KNOWN) {
-            knownHere.add(text);
+        String text = new String(readBytes(), StandardCharsets.UTF_8);
+        if (text.length() <= MAX_CACHED_LENGTH && receivedStrings.size() < MAX_CACHED_STRINGS) {
+            receivedStrings.add(text);
         }
         return text;
     }
 
-    Wire constant(Enum<?> constant) {
-        return text(constant.name());
+    Wire writeEnum(Enum<?> constant) {
+        return writeString(constant.name());
     }
 
-    <E extends Enum<E>> E constant(Class<E> type) {
-        String name = text();
+    <E extends Enum<E>> E readEnum(Class<E> type) {
+        String name = readString();
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
-            throw broken("there is no " + type.getSimpleName() + " " + PlainText.brief(name));
+            throw protocolError("there is no " + type.getSimpleName() + " " + PlainText.truncate(name));
         }
     }
 
-    Wire bytes(byte[] bytes) {
+    Wire writeBytes(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
-            throw broken("more than " + MAX_BYTES + " bytes at a time");
+            throw protocolError("more than " + MAX_BYTES + " bytes at a time");
         }
-        number(bytes.length);
+        writeLong(bytes.length);
         for (byte octet : bytes) {
             write(octet);
         }
         return this;
     }
 
-    byte[] bytes() {
-        int length = integer();
+    byte[] readBytes() {
+        int length = readInt();
         if (length < 0 || length > MAX_BYTES) {
-            throw broken("a length of " + length);
+            throw protocolError("a length of " + length);
         }
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
@@ -198,24 +198,27 @@ final class Wire {
         return bytes;
     }
 
-    Wire value(Value value) {
-        return bytes(ValueCodec.encode(value));
+    Wire writeValue(Value value) {
+        return writeBytes(ValueCodec.encode(value));
     }
 
-    Value value() {
+    Value readValue() {
         try {
-            return ValueCodec.decode(bytes());
+            return ValueCodec.decode(readBytes());
         } catch (IllegalArgumentException e) {
-            throw broken("no value");
+            throw protocolError("no value");
         }
     }
 
-    /** Writes a setting or a lab. Only the grader does: it creates no records that a submission describes. */
-    Wire record(Record record) {
-        return value(RecordValues.toValue(record));
+    /**
+     * Writes a setting or a lab. Only the grader sends records, so it never instantiates a record from data that a
+     * submission controls.
+     */
+    Wire writeRecord(Record record) {
+        return writeValue(RecordValues.toValue(record));
     }
 
-    <T extends Record> T record(Class<T> type) {
-        return RECORDS.fromValue(value(), type);
+    <T extends Record> T readRecord(Class<T> type) {
+        return RECORDS.fromValue(readValue(), type);
     }
 }

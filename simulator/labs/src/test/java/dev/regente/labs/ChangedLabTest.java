@@ -17,7 +17,9 @@ class ChangedLabTest {
 
     private static int points(Lab lab, String source) throws Exception {
         Judge judge = new Judge(
-                lab, Course.compile(List.of(source), "Ring", new Words(false)).inThisJvm());
+                lab,
+                Course.compile(List.of(source), "Ring", new LocalizedTexts(false))
+                        .createLocalFactory());
         return lab.tests().stream()
                 .mapToInt(test -> judge.judge(test, 1).points())
                 .sum();

@@ -48,11 +48,12 @@ final class Course {
     }
 
     /** Compiles the texts of some files as {@code lab test} does. */
-    static Program compile(List<String> sources, String kernel, Words words) throws IOException, Program.Unusable {
+    static Program compile(List<String> sources, String kernel, LocalizedTexts texts)
+            throws IOException, Program.Unusable {
         List<JavaSource> files = new ArrayList<>();
         for (String source : sources) {
             files.add(JavaSource.of("file " + (files.size() + 1), source));
         }
-        return Program.compile(Selection.of(files, kernel, List.of(), words), kernel, words);
+        return Program.compile(SourceSelection.of(files, kernel, List.of(), texts), kernel, texts);
     }
 }

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class CourseTest {
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d)\\. ");
 
     /** One submission may cost this many events, so that a class is graded in minutes. */
@@ -79,7 +79,7 @@ class CourseTest {
     private static List<Judge.Verdict> lost(String name, String source) throws Exception {
         Lab lab = Course.lab(name);
         Program program = Course.compile(List.of(source), lab.kernel(), WORDS);
-        Judge judge = new Judge(lab, program.inThisJvm());
+        Judge judge = new Judge(lab, program.createLocalFactory());
         return seeds().stream()
                 .flatMap(seed -> lab.tests().stream().map(test -> judge.judge(test, seed)))
                 .filter(verdict -> !verdict.passed())
@@ -92,7 +92,7 @@ class CourseTest {
         Lab lab = Course.lab(name);
         AtomicLong events = new AtomicLong();
         Program program = Course.compile(List.of(Course.solution(name)), lab.kernel(), WORDS);
-        KernelFactory kernels = program.inThisJvm();
+        KernelFactory kernels = program.createLocalFactory();
         Judge judge = new Judge(lab, setting -> counted(kernels.kernel(setting), events));
         assertThat(lab.tests())
                 .allSatisfy(test -> assertThat(judge.judge(test, 1).reason())
@@ -135,14 +135,14 @@ class CourseTest {
         assertThat(variant.fails()).isNotEmpty();
         Lab lab = Course.lab(variant.lab());
         Program program = Course.compile(List.of(variant.source()), lab.kernel(), WORDS);
-        Judge judge = new Judge(lab, program.inThisJvm());
+        Judge judge = new Judge(lab, program.createLocalFactory());
         for (int number : variant.fails()) {
             for (long seed : seeds()) {
                 Judge.Verdict verdict = judge.judge(lab.tests().get(number - 1), seed);
                 assertThat(verdict.passed())
                         .as("test " + number + ", seed " + seed)
                         .isFalse();
-                ReasonsTest.assertPortuguese(Reasons.inPortuguese(verdict.reason()));
+                ReasonTranslatorTest.assertPortuguese(ReasonTranslator.inPortuguese(verdict.reason()));
             }
         }
     }
@@ -167,11 +167,11 @@ class CourseTest {
     @MethodSource("labs")
     void starterCompilesInBothLanguagesAndGetsNoPoints(String lab) throws Exception {
         for (String language : List.of("en", "pt")) {
-            String starter = Course.files(lab).starter(Course.lab(lab).kernel(), Words.in(language));
+            String starter = Course.files(lab).starter(Course.lab(lab).kernel(), LocalizedTexts.forLanguage(language));
             assertThat(lost(lab, starter))
                     .as(language)
                     .hasSize(Course.lab(lab).tests().size() * seeds().size())
-                    .extracting(verdict -> WORDS.reason(verdict.reason()))
+                    .extracting(verdict -> WORDS.translate(verdict.reason()))
                     .noneMatch(reason -> reason.matches(".*(not as expected|must always hold$|\\(any).*"));
         }
     }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
 class GradeSheetTest {
-    private static final Words WORDS = new Words(true);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(true);
     private static final Instant DEADLINE = Instant.parse("2027-03-31T23:59:00Z");
 
     @TempDir
@@ -74,8 +74,8 @@ class GradeSheetTest {
     void newRemarksReplaceOldOnesBesideTeachersComment() throws IOException {
         String sheet = "Identificador;Nota;Comentários de feedback\n7;%s;\"%s\"\n";
         String teachers = "Ótima aula. Teste 4, veja o livro.\n\nAtraso: combinado\n";
-        for (Words words : List.of(new Words(true), new Words(false))) {
-            String old = grade("7", 4, 20).remark(words);
+        for (LocalizedTexts texts : List.of(new LocalizedTexts(true), new LocalizedTexts(false))) {
+            String old = grade("7", 4, 20).remark(texts);
             assertThat(old).contains("-20 %");
             assertThat(fill(sheet.formatted("72", teachers + old + "\nAté logo"), null, grade("7", 0, 0)))
                     .isEqualTo(sheet.formatted("100", teachers + "Até logo"));
@@ -89,10 +89,10 @@ class GradeSheetTest {
                 "public class Ring {}",
                 "class Ring { void run() { undefined(); } }",
                 Course.solution("ring").replace("own = place", "own = System.identityHashCode(this) + place"))) {
-            for (Words words : List.of(new Words(true), new Words(false))) {
-                assertThatThrownBy(() -> Course.compile(List.of(source), "Ring", words))
+            for (LocalizedTexts texts : List.of(new LocalizedTexts(true), new LocalizedTexts(false))) {
+                assertThatThrownBy(() -> Course.compile(List.of(source), "Ring", texts))
                         .isInstanceOf(Program.Unusable.class)
-                        .satisfies(old -> assertThat(new OwnRemarks(Course.lab("ring"))
+                        .satisfies(old -> assertThat(new GeneratedRemarks(Course.lab("ring"))
                                         .removeFrom(teachers + old.getMessage() + "\nAté logo"))
                                 .isEqualTo(teachers + "Até logo"));
             }
@@ -195,13 +195,13 @@ class GradeSheetTest {
         "10%/day, -5, 10"
     })
     void latePenaltyFollowsRule(String rule, long hours, int penalty) {
-        Lateness lateness = Lateness.of(DEADLINE, rule, WORDS);
+        LatePolicy lateness = LatePolicy.of(DEADLINE, rule, WORDS);
         assertThat(lateness.penalty(DEADLINE.plus(Duration.ofHours(hours)))).isEqualTo(penalty);
     }
 
     @ParameterizedTest
     @org.junit.jupiter.params.provider.ValueSource(strings = {"", "x", "101%", "5%/week", "-3%"})
     void wrongRuleIsNamed(String rule) {
-        assertThatThrownBy(() -> Lateness.of(DEADLINE, rule, WORDS)).hasMessageContaining("\"" + rule + "\"");
+        assertThatThrownBy(() -> LatePolicy.of(DEADLINE, rule, WORDS)).hasMessageContaining("\"" + rule + "\"");
     }
 }

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Students hand in more than one file, and less: the right one is found, or the teacher is asked. */
 @Tag("slow")
 class HandedInFilesTest {
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
     private static final String STARTER = "class Ring { /* your work */ }";
     private static final String RIGHT = "public class Ring { int right; }";
     private static final String OTHER = "public class Ring { int other; }";
@@ -120,12 +120,12 @@ class HandedInFilesTest {
         List<JavaSource> sources = Sources.of(List.of(directory)).files();
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
-            assertThatThrownBy(() -> Selection.of(sources, "Ring", starters, WORDS))
-                    .isInstanceOfSatisfying(Program.Unusable.class, e -> assertThat(e.isQuestion())
+            assertThatThrownBy(() -> SourceSelection.of(sources, "Ring", starters, WORDS))
+                    .isInstanceOfSatisfying(Program.Unusable.class, e -> assertThat(e.needsReview())
                             .isTrue())
                     .hasMessageContaining(each.question());
         } else {
-            assertThat(Selection.of(sources, "Ring", starters, WORDS))
+            assertThat(SourceSelection.of(sources, "Ring", starters, WORDS))
                     .extracting(JavaSource::name)
                     .containsExactlyElementsOf(each.chosen());
         }
@@ -200,16 +200,16 @@ class HandedInFilesTest {
             Files.setLastModifiedTime(file, FileTime.from(DEADLINE.plus(Duration.ofDays(2))));
             dates = GradeSheet.read(file, null, null, WORDS);
         }
-        List<Submission> all = Submission.in(folder, directory);
+        List<Submission> all = Submission.readAll(folder, directory);
         SubmissionTimes times = SubmissionTimes.of(all, dates, Map.of());
         if (warning == null) {
             assertThat(times.warning(WORDS)).isNull();
         } else {
             assertThat(times.warning(WORDS)).contains(warning);
         }
-        Lateness lateness = Lateness.of(DEADLINE, "10%/day", WORDS);
+        LatePolicy lateness = LatePolicy.of(DEADLINE, "10%/day", WORDS);
         return all.stream()
-                .map(each -> each.judged(lateness, times.of(each)))
+                .map(each -> each.withLatePenalty(lateness, times.of(each)))
                 .filter(Submission::late)
                 .map(each -> each.id() + " -" + each.penalty())
                 .toList();
@@ -253,16 +253,16 @@ class HandedInFilesTest {
                 .map(name -> new Submission("7" + name.length(), name, List.of(), false, 0))
                 .toList();
         Map.of("João", "João Lima", "joao", "João Lima", "REIS", "Joana Reis", "ana", "Ana", "zoë", "Zoe\u0308")
-                .forEach((part, name) -> assertThat(Submission.named(part, all, WORDS))
+                .forEach((part, name) -> assertThat(Submission.findByIdOrName(part, all, WORDS))
                         .extracting(Submission::name)
                         .containsExactly(name));
-        assertThat(Submission.named("79", all, WORDS))
+        assertThat(Submission.findByIdOrName("79", all, WORDS))
                 .extracting(Submission::name)
                 .contains("Ana Souza");
-        assertThatThrownBy(() -> Submission.named("jo", all, WORDS))
+        assertThatThrownBy(() -> Submission.findByIdOrName("jo", all, WORDS))
                 .hasMessageContaining("João Lima (79), Joana Reis (710)");
         for (String none : List.of("Bia", "", "7")) {
-            assertThatThrownBy(() -> Submission.named(none, all, WORDS))
+            assertThatThrownBy(() -> Submission.findByIdOrName(none, all, WORDS))
                     .hasMessageContaining("no submission of \"" + none + "\"");
         }
     }
@@ -286,6 +286,6 @@ class HandedInFilesTest {
         String text = part.repeat(1_000_000) + "\n" + RIGHT;
         assertThat(JavaSource.of("Ring.java", text).text()).hasSameSizeAs(text);
         String reason = ("it " + part).repeat(1_000);
-        assertThat(Reasons.inPortuguese(reason)).isNotEmpty();
+        assertThat(ReasonTranslator.inPortuguese(reason)).isNotEmpty();
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The class of a student in a JVM of its own: the same verdicts as in this JVM, and no way out. */
 class KernelProcessIT {
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
     private static final int MAX_SECONDS = 300;
 
     private static Sandbox sandbox;
@@ -93,7 +93,7 @@ class KernelProcessIT {
                 .forEach(each -> sources.add(each.source()));
         for (String source : sources) {
             Program program = Course.compile(List.of(source), Course.lab(name).kernel(), WORDS);
-            List<String> here = judge(lab(name, 2, false), program.inThisJvm());
+            List<String> here = judge(lab(name, 2, false), program.createLocalFactory());
             try (KernelProcess process = process(program)) { // one for both, as in a grading
                 assertThat(judge(lab(name, 2, false), process)).isEqualTo(here);
                 assertThat(judge(lab(name, 2, true), process)).isEqualTo(here);

@@ -63,8 +63,8 @@ class LabFuzz {
         return Stream.of(
                 source,
                 packed,
-                ArchivesTest.gzip(ArchivesTest.tar("./Ring.java", '0', source)),
-                ArchivesTest.tar("Ring.java", '0', source),
+                ArchiveReaderTest.gzip(ArchiveReaderTest.tar("./Ring.java", '0', source)),
+                ArchiveReaderTest.tar("Ring.java", '0', source),
                 zip("inner.zip", packed, Deflater.NO_COMPRESSION));
     }
 

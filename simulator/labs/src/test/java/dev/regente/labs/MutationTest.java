@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 class MutationTest {
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
     private static final Path HOME = Path.of(System.getProperty("regente.home"));
 
     static List<String> labs() {
@@ -66,12 +66,12 @@ class MutationTest {
                     "m" + number + "." + lab.kernel(),
                     classes.subMap("m" + number + ".", "m" + number + "/"),
                     List.of());
-            Judge.Verdict lost = firstLost(lab, new Judge(lab, program.inThisJvm()));
+            Judge.Verdict lost = firstLost(lab, new Judge(lab, program.createLocalFactory()));
             results.put(mutants.get(number).name(), lost);
             table.append(lost == null ? "passes" : "test " + lost.test().number())
                     .append('\t')
                     .append(mutants.get(number).name())
-                    .append(lost == null ? "" : "\t" + WORDS.reason(lost.reason()))
+                    .append(lost == null ? "" : "\t" + WORDS.translate(lost.reason()))
                     .append('\n');
         }
         Files.writeString(

@@ -69,7 +69,7 @@ class PlatformFilesTest {
     })
     void lateDaysAreCalendarDays(LocalDateTime deadline, LocalDateTime handedIn, int penalty) {
         ZoneId zone = ZoneId.of("Europe/Lisbon");
-        Lateness lateness = Lateness.of(deadline.atZone(zone).toInstant(), "10%/day", new Words(false));
+        LatePolicy lateness = LatePolicy.of(deadline.atZone(zone).toInstant(), "10%/day", new LocalizedTexts(false));
         assertThat(lateness.penalty(handedIn.atZone(zone).toInstant(), zone)).isEqualTo(penalty);
     }
 
@@ -90,7 +90,7 @@ class PlatformFilesTest {
                 submission_2:
                   :submitters: []
                 """);
-        GradescopeExport export = GradescopeExport.in(directory);
+        GradescopeExport export = GradescopeExport.read(directory);
         assertThat(export.submissions())
                 .extracting(Submission::id, Submission::name)
                 .containsExactly(

@@ -23,7 +23,7 @@ import picocli.CommandLine;
 
 /** A solution in Python gets the points of its twin in Java. */
 class PythonLabsIT {
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
 
     @TempDir
     Path directory;
@@ -46,15 +46,15 @@ class PythonLabsIT {
                         + PythonSource.fileOf(Course.lab(lab).kernel())));
     }
 
-    private static PythonKernels python(Lab lab, String source) {
-        return PythonKernels.local(new PythonProgram(lab.kernel(), java.util.Map.of("solution.py", source)));
+    private static PythonKernelFactory python(Lab lab, String source) {
+        return PythonKernelFactory.local(new PythonProgram(lab.kernel(), java.util.Map.of("solution.py", source)));
     }
 
     @ParameterizedTest
     @MethodSource("dev.regente.labs.Course#labs")
     void referencePassesAllTests(String name) throws IOException {
         Lab lab = Course.lab(name);
-        try (PythonKernels kernels = python(lab, reference(name))) {
+        try (PythonKernelFactory kernels = python(lab, reference(name))) {
             for (Lab.Test test : lab.tests()) {
                 assertThat(new Judge(lab, kernels).judge(test, 1).reason())
                         .as(test.name().en())
@@ -105,12 +105,12 @@ class PythonLabsIT {
                 .findFirst()
                 .orElseThrow()
                 .source();
-        try (PythonKernels kernels = python(lab, reference(name).replace(old, replacement))) {
+        try (PythonKernelFactory kernels = python(lab, reference(name).replace(old, replacement))) {
             assertThat(failed(lab, kernels))
                     .isNotEmpty()
                     .isEqualTo(failed(
                             lab,
-                            Course.compile(List.of(java), lab.kernel(), WORDS).inThisJvm()));
+                            Course.compile(List.of(java), lab.kernel(), WORDS).createLocalFactory()));
         }
     }
 
@@ -141,7 +141,7 @@ class PythonLabsIT {
         assertThat(out.toString()).contains(reason);
         assertThat(out.toString()
                         .contains(Course.lab("ring")
-                                .inPython()
+                                .withPythonHints()
                                 .tests()
                                 .get(3)
                                 .hint()
@@ -152,7 +152,7 @@ class PythonLabsIT {
     @ParameterizedTest
     @MethodSource("dev.regente.labs.Course#labs")
     void hintsHaveNoNamesOfJava(String name) {
-        assertThat(Course.lab(name).inPython().tests())
+        assertThat(Course.lab(name).withPythonHints().tests())
                 .flatExtracting(test -> test.hint().en(), test -> test.hint().pt())
                 .allSatisfy(hint -> assertThat((String) hint)
                         .doesNotContainPattern("[a-z][A-Z]|\\bhost\\.|setting\\.|fields\\(|(?<!on_)durable"));
@@ -235,7 +235,7 @@ class PythonLabsIT {
                 .replace("class Log(", "class Role:\n    pass\nFOLLOWER = Role()\nROLES = [FOLLOWER]\nclass Log(")
                 .replace("self.stored: dict[int, int] = {}", "self.stored = {}; " + first)
                 .replace("self.votes.add(sender)", "self.votes.add(sender); " + later);
-        try (PythonKernels kernels = python(lab, source)) {
+        try (PythonKernelFactory kernels = python(lab, source)) {
             String reason = new Judge(lab, kernels).judge(lab.tests().get(6), 1).reason();
 
             assertThat(String.valueOf(reason)).endsWith(String.valueOf(refusal));

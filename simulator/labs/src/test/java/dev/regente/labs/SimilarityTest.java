@@ -17,9 +17,9 @@ class SimilarityTest {
     private static List<Similarity.Pair> alike(String... sources) {
         Similarity similarity = new Similarity();
         for (String source : sources) {
-            similarity.add(Similarity.Program.of("", List.of(JavaSource.of("", source))));
+            similarity.add(Similarity.Fingerprint.of("", List.of(JavaSource.of("", source))));
         }
-        return similarity.atLeast(LISTED);
+        return similarity.findPairs(LISTED);
     }
 
     /** Other names, other modifiers, "this." and no braces, and a line that prints in each method. */

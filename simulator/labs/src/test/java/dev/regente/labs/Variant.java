@@ -64,9 +64,9 @@ record Variant(String lab, String rule, String name, List<Integer> fails, String
     }
 
     private static String replace(String source, String old, String replacement, String name) {
-        String words =
+        String texts =
                 Arrays.stream(old.strip().split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+"));
-        Matcher found = Pattern.compile(words).matcher(source);
+        Matcher found = Pattern.compile(texts).matcher(source);
         if (found.results().count() != 1) {
             throw new IllegalStateException(
                     "\"" + name + "\" replaces a part that the solution must have once: " + old);

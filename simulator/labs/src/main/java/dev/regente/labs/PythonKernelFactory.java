@@ -19,37 +19,43 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Runs a student's Python class in a process, with the standard library only. The simulation stays in this JVM, so the
- * process learns nothing of a test but its events.
+ * Runs a student's Python class in a separate process that has only the standard library. The simulation stays in this
+ * JVM, so the process sees the events of a test but not its scenario.
  */
-final class PythonKernels implements KernelFactory, AutoCloseable {
+final class PythonKernelFactory implements KernelFactory, AutoCloseable {
     private final Launch launch;
-    /** Whether the end of the process leaves no result; else it only fails the run. */
-    private final boolean grades;
+    /**
+     * Whether a submission is being graded. If so, a process that exits leaves it ungraded; otherwise only the run
+     * fails.
+     */
+    private final boolean grading;
 
     private volatile KernelProgram program;
     private volatile boolean timedOut;
     private volatile boolean running;
 
-    private PythonKernels(Launch launch, boolean grades) {
+    private PythonKernelFactory(Launch launch, boolean grading) {
         this.launch = launch;
-        this.grades = grades;
+        this.grading = grading;
         this.program = new KernelProgram(launch, 1);
     }
 
-    /** Prepares the class for its own author, without a sandbox. */
-    static PythonKernels local(PythonProgram student) {
+    /** Creates a factory without a sandbox, for students who test their own code. */
+    static PythonKernelFactory local(PythonProgram student) {
         Launch launch = Python.find().launch(student.files(), student.kernel(), true, command -> {
             ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
             builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
             return builder;
         });
-        return new PythonKernels(launch, false);
+        return new PythonKernelFactory(launch, false);
     }
 
-    /** Prepares a submission in the sandbox, where it sees the system's programs and the interpreter, and not Regente. */
-    static PythonKernels sandboxed(PythonProgram student, Python found, Sandbox sandbox) throws IOException {
-        // not the link of a virtual environment, and not all of a prefix such as ~/.local
+    /**
+     * Creates a factory that runs a submission in the sandbox, where it can see the system's programs and the
+     * interpreter, but not Regente.
+     */
+    static PythonKernelFactory sandboxed(PythonProgram student, Python found, Sandbox sandbox) throws IOException {
+        // Resolve the links of a virtual environment, and expose only the libraries of a prefix such as ~/.local.
         Python python =
                 new Python(found.executable().toRealPath(), found.prefix().toRealPath());
         List<Path> visible = new ArrayList<>(List.of(python.executable()));
@@ -59,7 +65,7 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
                 .forEach(visible::add);
         Function<List<String>, ProcessBuilder> builder = command ->
                 sandbox.builder(sandbox.command(command, visible)).redirectError(ProcessBuilder.Redirect.DISCARD);
-        return new PythonKernels(python.launch(student.files(), student.kernel(), true, builder), true);
+        return new PythonKernelFactory(python.launch(student.files(), student.kernel(), true, builder), true);
     }
 
     /**
@@ -68,25 +74,26 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
      * @throws Program.Unusable after a syntax error, or another error outside of the class's methods
      * @throws ChildJvm.Unfinished if a submission's process ends without such a reason
      */
-    void load(Words words) throws Program.Unusable {
+    void load(LocalizedTexts texts) throws Program.Unusable {
         try {
             program.start();
         } catch (KernelFailure e) {
-            if (grades && e.isEnd()) {
+            if (grading && e.isEnd()) {
                 throw unfinished(e.getMessage());
             }
-            throw new Program.Unusable(words.say("not-loaded", words.reason(e.getMessage())));
+            throw new Program.Unusable(texts.format("not-loaded", texts.translate(e.getMessage())));
         }
     }
 
     @Override
     public Kernel<?> kernel(Setting setting) {
-        return new Student(program.kernel(setting));
+        return new PythonKernel(program.kernel(setting));
     }
 
     @Override
     public void begin(Lab lab, Lab.Test test, long seed) {
-        if (running && !timedOut) { // the last run was given up, and its thread may still wait for the process
+        if (running
+                && !timedOut) { // The previous run was abandoned, and its thread may still be waiting for the process.
             program.close();
             program = new KernelProgram(launch, 1);
         }
@@ -96,15 +103,15 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
     @Override
     public void end() {
         running = false;
-        if (grades && program.ended() != null) {
+        if (grading && program.ended() != null) {
             throw unfinished(program.ended());
         }
     }
 
     @Override
-    public List<String> warnings(Words words) {
+    public List<String> warnings(LocalizedTexts texts) {
         return program.warnings().stream()
-                .map(text -> words.say("warning", words.reason(text)))
+                .map(text -> texts.format("warning", texts.translate(text)))
                 .toList();
     }
 
@@ -115,7 +122,7 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
     }
 
     /** Kills the process of a submission that hangs. Called by another thread. */
-    void timeOut() {
+    void killAfterTimeout() {
         timedOut = true;
         close();
     }
@@ -125,8 +132,8 @@ final class PythonKernels implements KernelFactory, AutoCloseable {
         program.close();
     }
 
-    /** Throws the errors of the class as those of a Java class are thrown. */
-    private record Student(Kernel<JsonMessage> kernel) implements Kernel<JsonMessage> {
+    /** Wraps a Python kernel so that its errors are thrown as {@link StudentException}, like those of a Java kernel. */
+    private record PythonKernel(Kernel<JsonMessage> kernel) implements Kernel<JsonMessage> {
         @Override
         public void on(Event<JsonMessage> event, Host<JsonMessage> host) {
             try {

@@ -11,62 +11,62 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Gives a student's class one object for each node id and each text. So a comparison with {@code ==} has the same result
- * whether an event comes from a simulator in this JVM or over the {@link Wire}, as in a hidden test.
+ * Interns the node ids and strings that are passed to a student's class. A solution that compares them with {@code ==}
+ * then behaves the same whether the simulator runs in this JVM or, as in a hidden test, in the grader's.
  */
-final class Identities {
+final class Interner {
     private final Map<NodeId, NodeId> ids = new ConcurrentHashMap<>(); // looked up, never iterated
 
-    private NodeId of(NodeId id) {
+    private NodeId intern(NodeId id) {
         return id == null ? null : ids.computeIfAbsent(id, same -> NodeId.of(same.number()));
     }
 
-    private List<NodeId> of(List<NodeId> nodes) {
-        return nodes.stream().map(this::of).toList();
+    private List<NodeId> intern(List<NodeId> nodes) {
+        return nodes.stream().map(this::intern).toList();
     }
 
-    Setting of(Setting setting) {
+    Setting intern(Setting setting) {
         Map<String, String> settings = new TreeMap<>();
         setting.settings().forEach((key, value) -> settings.put(key.intern(), value.intern()));
         return new Setting(
-                of(setting.self()),
-                of(setting.nodes()),
+                intern(setting.self()),
+                intern(setting.nodes()),
                 setting.index(),
                 setting.starts(),
                 setting.restarted(),
-                of(setting.initialLeader()),
+                intern(setting.initialLeader()),
                 setting.timeoutNanos(),
                 setting.heartbeatNanos(),
                 settings,
-                of(setting.neighbours()));
+                intern(setting.neighbours()));
     }
 
-    Event<Object> of(Event<Object> event) {
+    Event<Object> intern(Event<Object> event) {
         if (event instanceof Event.Received<Object> received) {
-            return new Event.Received<>(of(received.from()), received.message());
+            return new Event.Received<>(intern(received.from()), received.message());
         } else if (event instanceof Event.TimerFired<Object> fired) {
             return new Event.TimerFired<>(fired.timer().intern());
         } else if (event instanceof Event.LinkUp<Object> up) {
-            return new Event.LinkUp<>(of(up.peer()));
+            return new Event.LinkUp<>(intern(up.peer()));
         } else if (event instanceof Event.LinkDown<Object> down) {
-            return new Event.LinkDown<>(of(down.peer()));
+            return new Event.LinkDown<>(intern(down.peer()));
         } else if (event instanceof Event.Started<Object> started) {
             Map<String, List<Value>> stores = new TreeMap<>(started.restored().stores());
             stores.replaceAll(
-                    (name, records) -> records.stream().map(Identities::of).toList());
+                    (name, records) -> records.stream().map(Interner::intern).toList());
             return new Event.Started<>(new Restored(stores), started.identity());
         }
         return event;
     }
 
-    static Value of(Value value) {
+    static Value intern(Value value) {
         if (value instanceof Value.Text text && text.value() != null) {
             return Value.of(text.value().intern());
         } else if (value instanceof Value.Seq seq) {
-            return Value.seq(seq.items(), Identities::of);
+            return Value.seq(seq.items(), Interner::intern);
         } else if (value instanceof Value.Rec rec) {
             Map<String, Value> fields = new TreeMap<>(rec.fields());
-            fields.replaceAll((name, field) -> of(field));
+            fields.replaceAll((name, field) -> intern(field));
             return new Value.Rec(rec.name().intern(), fields);
         }
         return value;

@@ -8,32 +8,32 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The main class of the JVM that compiles and checks submissions, without running any of them. */
-final class CompilerHost {
+final class CompilerMain {
     private static final long MAX_SECONDS = 30;
 
-    private CompilerHost() {}
+    private CompilerMain() {}
 
-    /** Serves requests until the grader ends. */
+    /** Handles compilation requests from the grader until the grader exits. */
     public static void main(String[] args) throws IOException {
         PrintStream report = System.err;
         Wire wire = new Wire(System.in, new FileOutputStream(FileDescriptor.out));
-        Printed.captureStandardStreams();
-        HandlerLimit limit = HandlerLimit.start(report, MAX_SECONDS);
+        OutputCapture.captureStandardStreams();
+        CpuTimeWatchdog limit = CpuTimeWatchdog.start(report, MAX_SECONDS);
         while (true) {
-            Words words = new Words(wire.flag());
-            String kernel = wire.text();
+            LocalizedTexts texts = new LocalizedTexts(wire.readBoolean());
+            String kernel = wire.readString();
             List<JavaSource> sources = new ArrayList<>();
-            for (int left = wire.integer(); left > 0; left--) {
-                sources.add(
-                        JavaSource.of(wire.text(), new String(wire.bytes(), java.nio.charset.StandardCharsets.UTF_8)));
+            for (int left = wire.readInt(); left > 0; left--) {
+                sources.add(JavaSource.of(
+                        wire.readString(), new String(wire.readBytes(), java.nio.charset.StandardCharsets.UTF_8)));
             }
             limit.begin();
             try {
-                Program program = Program.compile(sources, kernel, words);
-                wire.flag(true);
+                Program program = Program.compile(sources, kernel, texts);
+                wire.writeBoolean(true);
                 program.write(wire);
             } catch (Program.Unusable e) {
-                wire.flag(false).flag(e.isQuestion()).text(e.getMessage());
+                wire.writeBoolean(false).writeBoolean(e.needsReview()).writeString(e.getMessage());
             }
             limit.end();
             wire.flush();

@@ -10,14 +10,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** In a Portuguese lab, the reasons for failed runs are in Portuguese. */
-class ReasonsTest {
+class ReasonTranslatorTest {
     /** Every English sentence of the program has one of these words, which do not exist in Portuguese. */
     private static final Pattern ENGLISH = Pattern.compile(
             "(?<![\\w.])(the|an|is|are|was|and|not|of|at|to|by|it|its|or|must|never|always|sometimes|eventually|after|within|node"
                     + "|nodes|leader|leaders|line|uses|sent|kernel-threw)(?![\\w(.])|[a-z]+-[a-z]+-[a-z]+",
             Pattern.UNICODE_CHARACTER_CLASS);
 
-    private static final Words PORTUGUESE = new Words(true);
+    private static final LocalizedTexts PORTUGUESE = new LocalizedTexts(true);
 
     static void assertPortuguese(String reason) {
         assertThat(reason.replaceAll("[0-9.,]+ s\\b", "")).doesNotContainPattern(ENGLISH);
@@ -42,9 +42,9 @@ class ReasonsTest {
                         "not as expected: up(1) leads to %s within 1s",
                         "not as expected: at 900ms: %s")) {
                     String english = String.format(form, what);
-                    assertPortuguese(PORTUGUESE.reason(english));
-                    assertPortuguese(PORTUGUESE.reason(english.replace(what.toString(), "not " + what)));
-                    assertThat(PORTUGUESE.reason(english)).doesNotContain(name + " ", name + "(");
+                    assertPortuguese(PORTUGUESE.translate(english));
+                    assertPortuguese(PORTUGUESE.translate(english.replace(what.toString(), "not " + what)));
+                    assertThat(PORTUGUESE.translate(english)).doesNotContain(name + " ", name + "(");
                 }
             }
         }
@@ -52,7 +52,7 @@ class ReasonsTest {
 
     @Test
     void timesAreWrittenAsInPortuguese() {
-        assertThat(PORTUGUESE.reason("not leader(5) at 0.032794579 s: must always hold"))
+        assertThat(PORTUGUESE.translate("not leader(5) at 0.032794579 s: must always hold"))
                 .contains("aos 0,032 s");
     }
 
@@ -96,9 +96,10 @@ class ReasonsTest {
         String source = Course.solution("ring").replace("sent = true;", "sent = true; if (own > 0) { " + code + " }");
         Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
         Lab lab = Course.lab("ring");
-        String reason =
-                new Judge(lab, program.inThisJvm()).judge(lab.tests().get(0), 1).reason();
-        assertPortuguese(PORTUGUESE.reason(reason).replace("For input string", ""));
+        String reason = new Judge(lab, program.createLocalFactory())
+                .judge(lab.tests().get(0), 1)
+                .reason();
+        assertPortuguese(PORTUGUESE.translate(reason).replace("For input string", ""));
     }
 
     @ParameterizedTest
@@ -113,6 +114,6 @@ class ReasonsTest {
                 "there is no lab \"rign\", nor a directory of this name with a lab.yaml; there is [ring, bully]"
             })
     void otherReasonsAreTranslated(String english) {
-        assertPortuguese(PORTUGUESE.reason(english));
+        assertPortuguese(PORTUGUESE.translate(english));
     }
 }

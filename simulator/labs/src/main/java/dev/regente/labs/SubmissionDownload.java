@@ -12,14 +12,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The submissions of a class as a directory. An archive from a learning platform is unpacked until this is closed. */
-final class Download implements AutoCloseable {
-    private final Archives archives = new Archives();
+/**
+ * The downloaded submissions of a course, as a directory. If the download is an archive, it is unpacked into a
+ * temporary directory, which {@link #close} deletes.
+ */
+final class SubmissionDownload implements AutoCloseable {
+    private final ArchiveReader archives = new ArchiveReader();
     private final Path given;
     private Path unpacked;
     private int files;
 
-    private Download(Path given) {
+    private SubmissionDownload(Path given) {
         this.given = given;
     }
 
@@ -28,16 +31,18 @@ final class Download implements AutoCloseable {
      *
      * @throws IllegalArgumentException if an archive cannot be unpacked; the message says why, and what to do
      */
-    static Download open(Path given, Words words) throws IOException {
-        Download download = new Download(given);
+    static SubmissionDownload open(Path given, LocalizedTexts texts) throws IOException {
+        SubmissionDownload download = new SubmissionDownload(given);
         if (Files.isRegularFile(given)) {
             download.unpacked = Files.createTempDirectory("regente-submissions");
             try (InputStream in = Files.newInputStream(given)) {
-                new Archives().read(given.getFileName().toString(), in, download::write);
+                new ArchiveReader().read(given.getFileName().toString(), in, download::write);
             } catch (IOException e) {
                 download.close();
                 throw new IllegalArgumentException(
-                        words.say("unpack-first", words.reason(PlainText.brief(String.valueOf(e.getMessage())))), e);
+                        texts.format(
+                                "unpack-first", texts.translate(PlainText.truncate(String.valueOf(e.getMessage())))),
+                        e);
             }
         }
         return download;
@@ -50,13 +55,13 @@ final class Download implements AutoCloseable {
         Path file = resolve(path.replaceAll("[\\p{Cntrl}:*?\"<>|]", "_"));
         Files.createDirectories(file.getParent());
         Files.copy(
-                archives.counted(given.getFileName().toString(), content), file, StandardCopyOption.REPLACE_EXISTING);
+                archives.limitSize(given.getFileName().toString(), content), file, StandardCopyOption.REPLACE_EXISTING);
         if (written != null) {
             Files.setLastModifiedTime(file, written);
         }
     }
 
-    /** Leaves out the accents of a name if this system's file names cannot have them. */
+    /** Resolves a path in the temporary directory, and drops its accents if the file system cannot represent them. */
     private Path resolve(String path) {
         try {
             return unpacked.resolve(path);
@@ -67,7 +72,10 @@ final class Download implements AutoCloseable {
         }
     }
 
-    /** Returns the directory with a folder or file for each student. An archive may have one folder around them. */
+    /**
+     * Returns the directory that has one folder or file per student. A single folder that wraps the whole archive is
+     * skipped.
+     */
     Path directory() throws IOException {
         if (unpacked == null) {
             return given;

@@ -15,13 +15,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Chooses what to compile from the files of a submission: the file with the student's class, and the files whose types
- * it uses. Of several versions it takes the only one that is neither the starter nor marked as a copy, and asks if there
- * are more.
+ * Selects the files of a submission to compile: the one that declares the student's class, and those whose types it
+ * uses. If a type has several versions, unchanged starters and files named like backups are skipped. If different
+ * versions remain, the teacher must review the submission.
  */
-final class Selection {
-    /** Words in the names of files and folders that are not what a student hands in, unless there is nothing else. */
-    private static final Set<String> ASIDE =
+final class SourceSelection {
+    /**
+     * Words that mark a file or folder as a backup, a test or build output. Such files are used only if there is no
+     * other version.
+     */
+    private static final Set<String> BACKUP_WORDS =
             Set.of(("old older backup bak copy previous antigo antiga velho velha copia cópia anterior rascunho draft"
                             + " test tests teste testes target build out bin")
                     .split(" "));
@@ -31,12 +34,12 @@ final class Selection {
     private final List<JavaSource> all;
     private final Map<String, List<JavaSource>> byType = new HashMap<>(); // looked up, never iterated
     private final List<? extends SourceFile> starters;
-    private final Words words;
+    private final LocalizedTexts texts;
 
-    private Selection(List<JavaSource> all, List<? extends SourceFile> starters, Words words) {
+    private SourceSelection(List<JavaSource> all, List<? extends SourceFile> starters, LocalizedTexts texts) {
         this.all = all;
         this.starters = starters;
-        this.words = words;
+        this.texts = texts;
         for (JavaSource file : all) {
             file.types().forEach(type -> byType.computeIfAbsent(type, first -> new ArrayList<>())
                     .add(file));
@@ -47,35 +50,36 @@ final class Selection {
      * Chooses the files.
      *
      * @param kernel the simple name of the student's class, whose file comes first
-     * @param starters the classes that students start with
+     * @param starters the starter files that students were given
      * @throws Program.Unusable if the class is missing, or there are several
      */
-    static List<JavaSource> of(List<JavaSource> all, String kernel, List<? extends SourceFile> starters, Words words)
+    static List<JavaSource> of(
+            List<JavaSource> all, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws Program.Unusable {
-        return new Selection(all, starters, words).choose(kernel);
+        return new SourceSelection(all, starters, texts).choose(kernel);
     }
 
     private List<JavaSource> choose(String kernel) throws Program.Unusable {
         if (all.isEmpty()) {
-            throw Program.Unusable.question(words.say("no-sources"));
+            throw Program.Unusable.forReview(texts.format("no-sources"));
         }
-        List<JavaSource> found = declaring(kernel);
+        List<JavaSource> found = filesDeclaring(kernel);
         if (found.isEmpty()) {
-            throw Program.Unusable.question(words.say("no-class-in", kernel, names(all)));
+            throw Program.Unusable.forReview(texts.format("no-class-in", kernel, names(all)));
         }
         Set<JavaSource> chosen = new LinkedHashSet<>();
-        Deque<JavaSource> waiting = new ArrayDeque<>(List.of(one(kernel, found, starters, words)));
+        Deque<JavaSource> waiting = new ArrayDeque<>(List.of(chooseVersion(kernel, found, starters, texts)));
         Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
         while (!waiting.isEmpty()) {
             JavaSource next = waiting.remove();
             if (chosen.add(next)) {
-                refuseReserved(next);
+                rejectReservedPackage(next);
                 seen.addAll(next.nested());
                 for (String name : next.tokens()) {
                     if (JavaSource.isName(name) && seen.add(name)) {
-                        List<JavaSource> used = near(next, declaring(name));
+                        List<JavaSource> used = preferSameFolder(next, filesDeclaring(name));
                         if (!used.isEmpty()) {
-                            waiting.add(one(name, used, starters, words));
+                            waiting.add(chooseVersion(name, used, starters, texts));
                         }
                     }
                 }
@@ -84,13 +88,13 @@ final class Selection {
         return List.copyOf(chosen);
     }
 
-    private List<JavaSource> declaring(String type) {
+    private List<JavaSource> filesDeclaring(String type) {
         return byType.getOrDefault(type, List.of());
     }
 
-    /** Prefers the files in the folder of the one that uses them. */
-    private static List<JavaSource> near(JavaSource user, List<JavaSource> files) {
-        return unlessAll(files, file -> !folder(file).equals(folder(user)));
+    /** Returns the candidates in the same folder as the referring file, or all candidates if none is there. */
+    private static List<JavaSource> preferSameFolder(JavaSource referrer, List<JavaSource> files) {
+        return excludeUnlessAll(files, file -> !folder(file).equals(folder(referrer)));
     }
 
     private static String folder(JavaSource file) {
@@ -98,13 +102,14 @@ final class Selection {
     }
 
     /** Chooses among the files that declare a type. */
-    static <T extends SourceFile> T one(String type, List<T> files, List<? extends SourceFile> starters, Words words)
+    static <T extends SourceFile> T chooseVersion(
+            String type, List<T> files, List<? extends SourceFile> starters, LocalizedTexts texts)
             throws Program.Unusable {
-        List<T> left = unlessAll(files, file -> isStarter(file, starters));
-        left = unlessAll(left, Selection::isAside);
+        List<T> left = excludeUnlessAll(files, file -> isStarter(file, starters));
+        left = excludeUnlessAll(left, SourceSelection::looksLikeBackup);
         T first = left.get(0);
         if (left.stream().anyMatch(file -> !file.tokens().equals(first.tokens()))) {
-            throw Program.Unusable.question(words.say("many-classes", type, names(left)));
+            throw Program.Unusable.forReview(texts.format("many-classes", type, names(left)));
         }
         return first;
     }
@@ -123,22 +128,22 @@ final class Selection {
                 : file.tokens();
     }
 
-    private static boolean isAside(SourceFile file) {
-        return Stream.of(file.name().toLowerCase(Locale.ROOT).split("\\P{L}+")).anyMatch(ASIDE::contains);
+    private static boolean looksLikeBackup(SourceFile file) {
+        return Stream.of(file.name().toLowerCase(Locale.ROOT).split("\\P{L}+")).anyMatch(BACKUP_WORDS::contains);
     }
 
-    /** Removes the files that match, unless nothing would be left. */
-    private static <T> List<T> unlessAll(List<T> files, Predicate<T> removed) {
+    /** Returns the files that do not match, or all files if every one matches. */
+    private static <T> List<T> excludeUnlessAll(List<T> files, Predicate<T> removed) {
         List<T> left = new ArrayList<>(files);
         left.removeIf(removed);
         return left.isEmpty() ? files : left;
     }
 
-    /** Refuses packages in which a class could pass for one of this project or of the JDK. */
-    private void refuseReserved(JavaSource file) throws Program.Unusable {
+    /** Rejects packages in which a class could impersonate a class of Regente or the JDK. */
+    private void rejectReservedPackage(JavaSource file) throws Program.Unusable {
         for (String reserved : RESERVED.split(" ")) {
             if ((file.packageName() + ".").startsWith(reserved + ".")) {
-                throw new Program.Unusable(words.say("reserved", file.name(), file.packageName()));
+                throw new Program.Unusable(texts.format("reserved", file.name(), file.packageName()));
             }
         }
     }

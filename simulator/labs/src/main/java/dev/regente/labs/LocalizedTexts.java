@@ -4,8 +4,8 @@ import java.text.MessageFormat;
 import java.util.Locale;
 import java.util.ResourceBundle;
 
-/** The texts of the labs, in English or Portuguese. */
-record Words(boolean portuguese) {
+/** The user-facing messages of the lab commands, in English or Portuguese. */
+record LocalizedTexts(boolean portuguese) {
     private static final Locale BRAZIL = Locale.forLanguageTag("pt-BR");
 
     /**
@@ -13,8 +13,8 @@ record Words(boolean portuguese) {
      *
      * @param language en, pt, or null for that of the system
      */
-    static Words in(String language) {
-        return new Words((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
+    static LocalizedTexts forLanguage(String language) {
+        return new LocalizedTexts((language == null ? Locale.getDefault().getLanguage() : language).startsWith("pt"));
     }
 
     Locale locale() {
@@ -22,16 +22,16 @@ record Words(boolean portuguese) {
     }
 
     /** Returns a failure reason of the simulator as a sentence in this language. */
-    String reason(String english) {
-        return portuguese ? Reasons.inPortuguese(english) : Reasons.inEnglish(english);
+    String translate(String english) {
+        return portuguese ? ReasonTranslator.inPortuguese(english) : ReasonTranslator.inEnglish(english);
     }
 
-    /** Returns the sentence with this key, with its placeholders filled in. */
-    String say(String name, Object... values) {
+    /** Returns the message with this key, with its placeholders filled in. */
+    String format(String key, Object... values) {
         ResourceBundle sentences = ResourceBundle.getBundle(
                 "dev.regente.labs.words",
                 portuguese ? BRAZIL : Locale.ROOT,
                 ResourceBundle.Control.getNoFallbackControl(ResourceBundle.Control.FORMAT_PROPERTIES));
-        return new MessageFormat(sentences.getString(name), locale()).format(values);
+        return new MessageFormat(sentences.getString(key), locale()).format(values);
     }
 }

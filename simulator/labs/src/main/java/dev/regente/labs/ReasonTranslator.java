@@ -8,50 +8,51 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns the simulator's failure reasons into sentences for students, and translates the comments of starter classes. The
- * sentences are listed in {@code reasons_en.txt} and {@code reasons_pt.txt}.
+ * Translates the simulator's failure reasons into sentences for students, and the comments of starter classes into
+ * Portuguese. The sentence patterns are in {@code reasons_en.txt} and {@code reasons_pt.txt}.
  */
-final class Reasons {
-    private static final Pattern PLACE = Pattern.compile("\\{(\\d)}");
-    /** A time in seconds, of which more than milliseconds only hide the rest. */
+final class ReasonTranslator {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
+    /** Matches a time in seconds. Digits beyond milliseconds are dropped for readability. */
     private static final Pattern SECONDS = Pattern.compile("(\\d+)\\.(\\d{1,3})\\d*");
 
     private static final int MAX_LENGTH = 2_000;
-    private static final Reasons ENGLISH = new Reasons("reasons_en.txt", ".");
-    private static final Reasons PORTUGUESE = new Reasons("reasons_pt.txt", ",");
+    private static final ReasonTranslator ENGLISH = new ReasonTranslator("reasons_en.txt", ".");
+    private static final ReasonTranslator PORTUGUESE = new ReasonTranslator("reasons_pt.txt", ",");
 
     private final List<Sentence> sentences;
-    private final String decimalSign;
+    private final String decimalSeparator;
 
     /**
      * A sentence with placeholders.
      *
      * @param english the texts before, between and after its placeholders
-     * @param places the numbers of the placeholders in their order
+     * @param placeholders the numbers of the placeholders in their order
      */
-    private record Sentence(List<String> english, List<Integer> places, String translation) {
+    private record Sentence(List<String> english, List<Integer> placeholders, String translation) {
         static Sentence of(String english, String translation) {
-            List<Integer> places = PLACE.matcher(english)
+            List<Integer> placeholders = PLACEHOLDER
+                    .matcher(english)
                     .results()
-                    .map(place -> Integer.valueOf(place.group(1)))
+                    .map(placeholder -> Integer.valueOf(placeholder.group(1)))
                     .toList();
-            return new Sentence(List.of(PLACE.split(english, -1)), places, translation);
+            return new Sentence(List.of(PLACEHOLDER.split(english, -1)), placeholders, translation);
         }
 
         /**
-         * Returns the texts of the placeholders, each as short as possible, or null if the sentence does not fit. Reads
-         * the reason once: it may contain text of a student.
+         * Returns the shortest possible value of each placeholder, or null if the reason does not match. It does not
+         * backtrack, because a reason may contain arbitrary text from a student.
          */
         List<String> match(String reason) {
-            String last = english.get(places.size());
-            if (places.isEmpty()) {
+            String last = english.get(placeholders.size());
+            if (placeholders.isEmpty()) {
                 return reason.equals(last) ? List.of() : null;
             } else if (!reason.startsWith(english.get(0)) || !reason.endsWith(last)) {
                 return null;
             }
             List<String> found = new ArrayList<>();
             int from = english.get(0).length();
-            for (String text : english.subList(1, places.size())) {
+            for (String text : english.subList(1, placeholders.size())) {
                 int next = reason.indexOf(text, from + 1);
                 if (next < 0) {
                     return null;
@@ -67,16 +68,17 @@ final class Reasons {
             return found;
         }
 
-        String translate(List<String> found, Reasons language) {
-            return PLACE.matcher(translation)
-                    .replaceAll(place -> Matcher.quoteReplacement(
-                            language.translate(found.get(places.indexOf(Integer.valueOf(place.group(1)))))));
+        String translate(List<String> found, ReasonTranslator language) {
+            return PLACEHOLDER
+                    .matcher(translation)
+                    .replaceAll(placeholder -> Matcher.quoteReplacement(language.translate(
+                            found.get(placeholders.indexOf(Integer.valueOf(placeholder.group(1)))))));
         }
     }
 
-    private Reasons(String file, String decimalSign) {
+    private ReasonTranslator(String file, String decimalSeparator) {
         this.sentences = read(file);
-        this.decimalSign = decimalSign;
+        this.decimalSeparator = decimalSeparator;
     }
 
     /** Returns a reason without the notation of scenarios. Unknown texts stay as they are. */
@@ -95,7 +97,7 @@ final class Reasons {
         }
         Matcher seconds = SECONDS.matcher(reason);
         if (seconds.matches()) {
-            return seconds.group(1) + decimalSign + seconds.group(2);
+            return seconds.group(1) + decimalSeparator + seconds.group(2);
         }
         for (Sentence sentence : sentences) {
             List<String> found = sentence.match(reason);
@@ -108,7 +110,7 @@ final class Reasons {
 
     private static List<Sentence> read(String file) {
         List<Sentence> sentences = new ArrayList<>();
-        Iterator<String> lines = Resources.text(Reasons.class, file)
+        Iterator<String> lines = Resources.text(ReasonTranslator.class, file)
                 .lines()
                 .filter(line -> !line.isBlank() && !line.startsWith("#"))
                 .iterator();

@@ -27,10 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Archives as students and learning platforms make them. */
-class ArchivesTest {
+class ArchiveReaderTest {
     private static final byte[] SOURCE = "class Ring {}".getBytes(UTF_8);
     private static final Instant WRITTEN = Instant.parse("2027-03-30T10:00:00Z");
-    private static final Words WORDS = new Words(false);
+    private static final LocalizedTexts WORDS = new LocalizedTexts(false);
 
     @TempDir
     Path directory;
@@ -140,7 +140,8 @@ class ArchivesTest {
                 return length;
             }
         };
-        assertThatThrownBy(() -> new Archives().counted("t.tgz", endless).transferTo(OutputStream.nullOutputStream()))
+        assertThatThrownBy(() ->
+                        new ArchiveReader().limitSize("t.tgz", endless).transferTo(OutputStream.nullOutputStream()))
                 .hasMessage("t.tgz: more than 1000 MB are no exercise");
     }
 
@@ -155,11 +156,13 @@ class ArchivesTest {
                         folder + "Rui_8_assignsubmission_file_Ring.java",
                         "__MACOSX/._Rui"));
         Path unpacked;
-        try (Download download = Download.open(file, WORDS)) {
+        try (SubmissionDownload download = SubmissionDownload.open(file, WORDS)) {
             unpacked = download.directory();
-            List<Submission> all = Submission.in(unpacked, directory);
-            assertThat(all).extracting(each -> PlainText.simple(each.name())).containsExactly("ana conceicao", "rui");
-            assertThat(all.get(0).newestFile()).isEqualTo(WRITTEN);
+            List<Submission> all = Submission.readAll(unpacked, directory);
+            assertThat(all)
+                    .extracting(each -> PlainText.normalize(each.name()))
+                    .containsExactly("ana conceicao", "rui");
+            assertThat(all.get(0).lastModified()).isEqualTo(WRITTEN);
         }
         assertThat(unpacked).doesNotExist();
         try (Stream<Path> left = Files.list(directory)) {
@@ -170,8 +173,8 @@ class ArchivesTest {
     @Test
     void downloadOfOneStudentIsNoFolderAroundOthers() throws IOException {
         Path file = Files.write(directory.resolve("all.zip"), zip(UTF_8, "Ana_7_assignsubmission_file/Ring.java"));
-        try (Download download = Download.open(file, WORDS)) {
-            assertThat(Submission.in(download.directory(), directory))
+        try (SubmissionDownload download = SubmissionDownload.open(file, WORDS)) {
+            assertThat(Submission.readAll(download.directory(), directory))
                     .extracting(Submission::id)
                     .containsExactly("7");
         }
@@ -180,7 +183,7 @@ class ArchivesTest {
     @Test
     void downloadThatCannotBeReadSaysWhatToDo() throws IOException {
         Path file = Files.write(directory.resolve("all.rar"), SOURCE);
-        assertThatThrownBy(() -> Download.open(file, WORDS))
+        assertThatThrownBy(() -> SubmissionDownload.open(file, WORDS))
                 .hasMessageContainingAll("all.rar is no zip file", "Unpack the download");
     }
 }

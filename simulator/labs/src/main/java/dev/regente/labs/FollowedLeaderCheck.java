@@ -12,9 +12,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Checks after every event of a node whom it follows. Reads only notices and the senders of messages. */
-final class FollowCheck implements Checker {
-    /** Whom a node may follow. */
+/**
+ * Checks after each event that a node follows the leader that the lab's {@link Rule} allows. The check uses only
+ * published notices and the senders of messages, never the state of the student's kernel.
+ */
+final class FollowedLeaderCheck implements Checker {
+    /** Which node may be followed as the leader. */
     enum Rule {
         /** Not checked. */
         ANY,
@@ -28,14 +31,14 @@ final class FollowCheck implements Checker {
         TRUSTED
     }
 
-    /** What one process knows. */
+    /** What one node has learned about its peers since it last started. */
     private static final class View {
         NodeId leader;
         /** When the process started, resumed, or began to follow nobody. */
         long since;
 
         final Map<NodeId, Long> lastHeard = new TreeMap<>();
-        /** When each peer last came back: after a silence, or after a suspicion. */
+        /** When each peer was last heard again after a silence, or trusted again after a suspicion. */
         final Map<NodeId, Long> backSince = new TreeMap<>();
 
         final Map<NodeId, Long> suspectedSince = new TreeMap<>();
@@ -43,16 +46,19 @@ final class FollowCheck implements Checker {
 
     private final Rule rule;
     private final long timeoutNanos;
-    /** A node that counts heartbeat periods gives a peer up after this silence. */
+    /** The shortest silence after which a node that counts heartbeat periods may consider a peer failed. */
     private final long shortestSilenceNanos;
-    /** How long a node may take to react, so that it may look only once in a timeout. Scenarios have tighter limits. */
+    /**
+     * How long a node may take to react. This allows solutions that check their peers only once per timeout; scenarios
+     * may set tighter limits.
+     */
     private final long graceNanos;
 
     private final Map<NodeId, View> views = new TreeMap<>();
     private final Set<NodeId> elected = new TreeSet<>();
     private NodeId winner;
 
-    FollowCheck(Rule rule, Scenario.Cluster cluster) {
+    FollowedLeaderCheck(Rule rule, Scenario.Cluster cluster) {
         this.rule = rule;
         this.timeoutNanos = cluster.timeoutNanos();
         this.shortestSilenceNanos = cluster.timeoutNanos() - cluster.heartbeatNanos();
@@ -75,25 +81,25 @@ final class FollowCheck implements Checker {
         } else if (occurrence.kind() == Occurrence.Kind.STARTED || occurrence.kind() == Occurrence.Kind.RESUMED) {
             view.since = now;
         } else if (occurrence.kind() == Occurrence.Kind.RECEIVED) {
-            if (rule == Rule.HEARD && silence(view, occurrence.from(), now) >= shortestSilenceNanos) {
+            if (rule == Rule.HEARD && silenceNanos(view, occurrence.from(), now) >= shortestSilenceNanos) {
                 view.backSince.put(occurrence.from(), now);
             }
             view.lastHeard.put(occurrence.from(), now);
         }
-        String wrong = null;
+        String violation = null;
         for (Notice notice : occurrence.notices()) {
-            wrong = wrong == null ? note(node, view, notice, now) : wrong;
+            violation = violation == null ? applyNotice(node, view, notice, now) : violation;
         }
-        if (wrong == null && occurrence.event() != null) {
-            wrong = wrongLeader(node, view, world);
+        if (violation == null && occurrence.event() != null) {
+            violation = findLeaderViolation(node, view, world);
         }
-        if (wrong != null) {
-            world.violation("following", node, wrong);
+        if (violation != null) {
+            world.violation("following", node, violation);
         }
     }
 
-    /** Updates the view, and returns what is wrong with the notice; null if nothing is. */
-    private String note(NodeId node, View view, Notice notice, long now) {
+    /** Applies a notice to the view. Returns a description of the violation, or null if the notice is valid. */
+    private String applyNotice(NodeId node, View view, Notice notice, long now) {
         if (notice instanceof ElectionNotice.Elected) {
             elected.add(node);
         } else if (notice instanceof ElectionNotice.LeaderChanged changed) {
@@ -112,7 +118,7 @@ final class FollowCheck implements Checker {
         return null;
     }
 
-    private String wrongLeader(NodeId node, View view, World world) {
+    private String findLeaderViolation(NodeId node, View view, World world) {
         NodeId leader = view.leader;
         long now = world.now();
         if (leader == null) {
@@ -125,13 +131,13 @@ final class FollowCheck implements Checker {
         } else if (rule == Rule.WINNER) {
             winner = winner == null ? leader : winner;
             return leader.equals(winner) ? null : follows + ", and node " + winner.number() + " was followed before";
-        } else if (!leader.equals(node) && isLongGone(view, leader, now)) {
+        } else if (!leader.equals(node) && isAbsentPastGrace(view, leader, now)) {
             return follows + (rule == Rule.HEARD ? ", which it does not hear" : ", which it suspects");
         } else if (node.compareTo(leader) > 0) {
             return follows + ", which is lower than itself";
         }
         for (NodeId other : world.nodes()) {
-            if (other.compareTo(leader) > 0 && isLongThere(view, other, now)) {
+            if (other.compareTo(leader) > 0 && isPresentPastGrace(view, other, now)) {
                 return follows
                         + (rule == Rule.HEARD ? ", though it hears node " : ", though it trusts node ")
                         + other.number();
@@ -140,21 +146,21 @@ final class FollowCheck implements Checker {
         return null;
     }
 
-    private static long silence(View view, NodeId peer, long now) {
+    private static long silenceNanos(View view, NodeId peer, long now) {
         return view.lastHeard.containsKey(peer) ? now - view.lastHeard.get(peer) : Long.MAX_VALUE;
     }
 
-    private boolean isLongGone(View view, NodeId peer, long now) {
+    private boolean isAbsentPastGrace(View view, NodeId peer, long now) {
         return now - view.since > timeoutNanos + graceNanos
                 && (rule == Rule.HEARD
-                        ? silence(view, peer, now) > timeoutNanos + graceNanos
+                        ? silenceNanos(view, peer, now) > timeoutNanos + graceNanos
                         : now - view.suspectedSince.getOrDefault(peer, now) > graceNanos);
     }
 
-    private boolean isLongThere(View view, NodeId peer, long now) {
-        boolean there = rule == Rule.HEARD
-                ? silence(view, peer, now) < shortestSilenceNanos
+    private boolean isPresentPastGrace(View view, NodeId peer, long now) {
+        boolean present = rule == Rule.HEARD
+                ? silenceNanos(view, peer, now) < shortestSilenceNanos
                 : !view.suspectedSince.containsKey(peer);
-        return there && now - Math.max(view.since, view.backSince.getOrDefault(peer, 0L)) > graceNanos;
+        return present && now - Math.max(view.since, view.backSince.getOrDefault(peer, 0L)) > graceNanos;
     }
 }

@@ -16,8 +16,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 
-/** Tells a student who leads. The node's threads only queue lines, so a slow terminal does not stop the node. */
-final class NodeReport implements KernelSetup.Listener {
+/**
+ * Prints the events of a real lab node, such as who leads. The node's threads only enqueue lines, so a slow terminal
+ * cannot block the node.
+ */
+final class NodeEventPrinter implements KernelSetup.Listener {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
     private static final int MAX_LINES = 10_000;
 
@@ -25,37 +28,37 @@ final class NodeReport implements KernelSetup.Listener {
 
     private final BlockingQueue<Line> lines = new LinkedBlockingQueue<>();
     private final NodeId self;
-    private final Words words;
+    private final LocalizedTexts texts;
 
-    NodeReport(NodeId self, Words words) {
+    NodeEventPrinter(NodeId self, LocalizedTexts texts) {
         this.self = self;
-        this.words = words;
+        this.texts = texts;
     }
 
     @Override
     public void published(Notice notice, long nanos) {
         if (notice instanceof ElectionNotice.Elected elected) {
-            say(elected.token() == 0 ? "node-leads" : "node-leads-in", name(self), Long.toString(elected.token()));
+            report(elected.token() == 0 ? "node-leads" : "node-leads-in", name(self), Long.toString(elected.token()));
         } else if (notice instanceof ElectionNotice.LeaderChanged changed && !self.equals(changed.leader())) {
-            say(changed.leader() == null ? "node-no-leader" : "node-follows", name(self), name(changed.leader()));
+            report(changed.leader() == null ? "node-no-leader" : "node-follows", name(self), name(changed.leader()));
         } else if (notice instanceof ElectionNotice.Suspected suspected) {
-            say("node-suspects", name(self), name(suspected.peer()));
+            report("node-suspects", name(self), name(suspected.peer()));
         } else if (notice instanceof ElectionNotice.Trusted trusted) {
-            say("node-trusts", name(self), name(trusted.peer()));
+            report("node-trusts", name(self), name(trusted.peer()));
         } else if (notice instanceof Sale.Recorded sale) {
-            say("node-records", name(self), sale.id());
+            report("node-records", name(self), sale.id());
         } else if (notice instanceof SocketKernel.Connected link) {
-            say(link.up() ? "node-connected" : "node-disconnected", name(link.peer()));
-        } else if (notice instanceof SocketKernel.Passed passed) {
-            show(passed);
-        } else if (notice instanceof SocketKernel.Begun) {
-            say("node-begins", name(self));
+            report(link.up() ? "node-connected" : "node-disconnected", name(link.peer()));
+        } else if (notice instanceof SocketKernel.MessageSeen passed) {
+            reportMessage(passed);
+        } else if (notice instanceof SocketKernel.KernelStarted) {
+            report("node-begins", name(self));
         } else if (notice instanceof SocketKernel.Failed failed) {
             stop(failed.reason());
         }
     }
 
-    private void show(SocketKernel.Passed passed) {
+    private void reportMessage(SocketKernel.MessageSeen passed) {
         Object message = passed.message();
         String type = message instanceof CountedMessage counted
                 ? counted.type()
@@ -63,7 +66,7 @@ final class NodeReport implements KernelSetup.Listener {
         boolean isLiveness =
                 message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
         if (!isLiveness && !MessageLabel.isRoutine(type)) {
-            add(
+            enqueue(
                     name(passed.from()) + " -> " + name(passed.to()) + " "
                             + MessageLabel.of(type, Trace.content(type, message)),
                     false);
@@ -77,22 +80,22 @@ final class NodeReport implements KernelSetup.Listener {
     @Override
     public void explained(Explanation explanation, long nanos) {
         if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {
-            add(explanation.details().get(0).value(), false);
+            enqueue(explanation.details().get(0).value(), false);
         } else if (explanation.key().equals("unknown-message")) {
-            add(explanation.toString(), false);
+            enqueue(explanation.toString(), false);
         }
     }
 
-    void say(String sentence, Object... values) {
-        add(words.say(sentence, values), false);
+    void report(String sentence, Object... values) {
+        enqueue(texts.format(sentence, values), false);
     }
 
-    /** Ends the report, because the node has failed. */
+    /** Enqueues the last line, which says why the node has failed. */
     void stop(String reason) {
-        add(words.say("node-stops", name(self), words.reason(reason)), true);
+        enqueue(texts.format("node-stops", name(self), texts.translate(reason)), true);
     }
 
-    private void add(String text, boolean last) {
+    private void enqueue(String text, boolean last) {
         if (last || lines.size() < MAX_LINES) {
             // the text may come from another machine
             String printable = text.replaceAll("\\p{Cc}", " ");

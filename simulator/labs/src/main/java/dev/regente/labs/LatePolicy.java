@@ -7,13 +7,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * When submissions are late, and what that costs.
+ * A deadline and the penalty for missing it.
  *
- * @param deadline null if none is late by its time; a platform may mark some as late all the same
- * @param percent of the points, once or for each unit of time that has begun
- * @param unit null for once
+ * @param deadline null if there is none; the learning platform may still mark submissions as late
+ * @param percent the percentage of the points that is deducted, either once or per started day or hour
+ * @param unit the period for which the percentage is deducted; null for a one-time deduction
  */
-record Lateness(Instant deadline, int percent, ChronoUnit unit) {
+record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
     private static final Pattern RULE = Pattern.compile("(\\d{1,3})%?(?:/(day|hour|dia|hora))?");
 
     /**
@@ -21,16 +21,16 @@ record Lateness(Instant deadline, int percent, ChronoUnit unit) {
      *
      * @param rule null for no penalty
      */
-    static Lateness of(Instant deadline, String rule, Words words) {
+    static LatePolicy of(Instant deadline, String rule, LocalizedTexts texts) {
         if (rule == null) {
-            return new Lateness(deadline, 0, null);
+            return new LatePolicy(deadline, 0, null);
         }
         Matcher parts = RULE.matcher(rule.replace(" ", ""));
         if (!parts.matches() || Integer.parseInt(parts.group(1)) > 100) {
-            throw new IllegalArgumentException(words.say("no-rule", rule));
+            throw new IllegalArgumentException(texts.format("no-rule", rule));
         }
         String unit = parts.group(2);
-        return new Lateness(
+        return new LatePolicy(
                 deadline,
                 Integer.parseInt(parts.group(1)),
                 unit == null ? null : unit.startsWith("d") ? ChronoUnit.DAYS : ChronoUnit.HOURS);
@@ -49,7 +49,10 @@ record Lateness(Instant deadline, int percent, ChronoUnit unit) {
         return penalty(time, ZoneId.systemDefault());
     }
 
-    /** Days are those of the calendar in this zone: one has 23 or 25 hours when summer time begins or ends. */
+    /**
+     * Returns the penalty, counting calendar days in this zone. A day has 23 or 25 hours when daylight saving time
+     * changes.
+     */
     int penalty(Instant time, ZoneId zone) {
         if (unit == null || !isLate(time)) {
             return percent;

@@ -6,10 +6,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Finds what this program wrote into a teacher's comment at an earlier grading, in either language. */
-final class OwnRemarks {
+/**
+ * Removes the remarks that an earlier grading generated from a comment in a grade sheet, and keeps what the teacher
+ * wrote. It recognizes remarks in both languages.
+ */
+final class GeneratedRemarks {
     private static final String VALUE = "\0";
-    /** Errors of the compiler, with their indented details, and what a kernel must not use. */
+    /** Matches the lines below a heading: compiler errors, their indented details, and uses of forbidden APIs. */
     private static final Pattern DETAIL =
             Pattern.compile("[^:]*\\.java:-?\\d+: .*|\\s{2,}\\S.*|[^\\s:]+\\.[^\\s:]+(, (line|linha) \\d+)?: .*; .*");
 
@@ -17,29 +20,32 @@ final class OwnRemarks {
     private final Pattern lines;
     private final Pattern headings;
 
-    OwnRemarks(Lab lab) {
+    GeneratedRemarks(Lab lab) {
         String names = lab.tests().stream()
                 .flatMap(test -> Stream.of(test.name().en(), test.name().pt()))
                 .map(Pattern::quote)
                 .collect(Collectors.joining("|", "(?:", "|[^\\n.:]+)"));
-        sentences = any(List.of(
+        sentences = compileAlternatives(List.of(
                 pattern("lost", "\\d+", names, "\\d+"),
                 pattern("lost-hidden", "\\d+", names, "\\d+"),
                 pattern("penalty", "\\d+")));
-        lines = any(List.of(
+        lines = compileAlternatives(List.of(
                 pattern("no-kernel", "\\S+"),
                 pattern("not-loaded", ".*"),
                 pattern("no-constructor", "\\S+"),
                 pattern("no-class", "\\S+") + " \\(.*\\)",
                 pattern("reserved", "[^:]+", "\\S+")));
-        headings = any(List.of(pattern("not-compiled"), pattern("forbidden")));
+        headings = compileAlternatives(List.of(pattern("not-compiled"), pattern("forbidden")));
     }
 
-    private static Pattern any(List<String> patterns) {
+    private static Pattern compileAlternatives(List<String> patterns) {
         return Pattern.compile("(?:" + String.join("|", patterns) + ")\\s*");
     }
 
-    /** Returns a pattern for a sentence in both languages, with these patterns for its values. */
+    /**
+     * Returns a regular expression for a message in both languages, with the given expressions in place of its
+     * arguments.
+     */
     private static String pattern(String sentence, String... values) {
         List<String> both = new ArrayList<>();
         for (boolean portuguese : new boolean[] {false, true}) {
@@ -47,7 +53,7 @@ final class OwnRemarks {
             for (int i = 0; i < values.length; i++) {
                 places[i] = VALUE + i + VALUE;
             }
-            String pattern = Pattern.quote(new Words(portuguese).say(sentence, places));
+            String pattern = Pattern.quote(new LocalizedTexts(portuguese).format(sentence, places));
             for (int i = 0; i < values.length; i++) {
                 pattern = pattern.replace(VALUE + i + VALUE, "\\E" + values[i] + "\\Q");
             }

@@ -19,11 +19,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 
-/** Reads the files in zip and tar archives. One object counts all that it unpacks, because a few bytes can hold terabytes. */
-final class Archives {
+/**
+ * Reads the files in zip and tar archives. Each instance limits the total number of bytes that it unpacks, because a
+ * small archive can expand to terabytes (a zip bomb).
+ */
+final class ArchiveReader {
     static final long MAX_UNPACKED = 1_000_000_000;
 
-    /** What Windows in Western Europe and Brazil uses for names in zip files. */
+    /** The charset of file names in zip files that Windows creates in Western Europe and Brazil. */
     private static final Charset WINDOWS_NAMES = Charset.forName("IBM850");
 
     private long unpacked;
@@ -43,19 +46,22 @@ final class Archives {
         return name.toLowerCase(Locale.ROOT).endsWith(".zip");
     }
 
-    /** Browsers save a second download as {@code work.tar (1).gz}. */
+    /**
+     * Returns whether this is the name of a tar archive, including names like {@code work.tar (1).gz} that browsers
+     * give to a second download.
+     */
     static boolean isTar(String name) {
         return name.toLowerCase(Locale.ROOT).matches("(?s).*\\.(tar|tgz|tar[ (_-]{0,2}[0-9]{0,3}\\)?\\.gz)");
     }
 
     /**
-     * Visits the files of an archive, whose kind is told by its content.
+     * Visits the files of an archive. The format is detected from the content, not from the name.
      *
      * @throws IOException if it is damaged, empty or too large; the message has its name
      */
     void read(String name, InputStream content, Visitor visitor) throws IOException {
         int[] files = {0};
-        Visitor tidy = (path, written, in) -> {
+        Visitor normalizing = (path, written, in) -> {
             files[0]++;
             String relative = Stream.of(path.split("[/\\\\]"))
                     .filter(part -> !part.matches("\\.{0,2}"))
@@ -67,16 +73,16 @@ final class Archives {
         try {
             InputStream in = new BufferedInputStream(content);
             in.mark(TarReader.BLOCK);
-            byte[] begin = in.readNBytes(TarReader.BLOCK);
+            byte[] firstBlock = in.readNBytes(TarReader.BLOCK);
             in.reset();
-            if (begin.length > 1 && begin[0] == 0x1f && begin[1] == (byte) 0x8b) {
+            if (firstBlock.length > 1 && firstBlock[0] == 0x1f && firstBlock[1] == (byte) 0x8b) {
                 try (InputStream plain = new GZIPInputStream(in)) {
-                    TarReader.read(counted(name, plain), tidy);
+                    TarReader.read(limitSize(name, plain), normalizing);
                 }
-            } else if (TarReader.isHeader(begin)) {
-                TarReader.read(counted(name, in), tidy);
+            } else if (TarReader.isHeader(firstBlock)) {
+                TarReader.read(limitSize(name, in), normalizing);
             } else {
-                readZip(name, in, tidy);
+                readZip(name, in, normalizing);
             }
         } catch (EOFException e) {
             throw new IOException(name + " is cut off", e);
@@ -90,12 +96,12 @@ final class Archives {
         }
     }
 
-    /** Reads a zip file by its central directory: the header of an entry need not say how long the entry is. */
+    /** Reads a zip file through its central directory, because the header of an entry may omit the entry's size. */
     private void readZip(String name, InputStream content, Visitor visitor) throws IOException {
         Path copy = Files.createTempFile("regente-lab", ".zip");
         try {
             try (OutputStream out = Files.newOutputStream(copy)) {
-                counted(name, content).transferTo(out);
+                limitSize(name, content).transferTo(out);
             }
             try (ZipFile zip =
                     new ZipFile(copy.toFile(), hasUtf8Names(copy) ? StandardCharsets.UTF_8 : WINDOWS_NAMES)) {
@@ -114,7 +120,9 @@ final class Archives {
         }
     }
 
-    /** Many programs write names in UTF-8 without saying so. */
+    /**
+     * Returns whether all entry names are valid UTF-8. Many programs write UTF-8 names without setting the flag for it.
+     */
     private static boolean hasUtf8Names(Path file) throws IOException {
         try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
             return zip.stream().limit(Sources.MAX_ENTRIES + 1).allMatch(entry -> !entry.getName()
@@ -124,8 +132,11 @@ final class Archives {
         }
     }
 
-    /** Returns a stream that fails when too much has been unpacked in all. Closing it has no effect. */
-    InputStream counted(String name, InputStream in) {
+    /**
+     * Wraps a stream so that reading fails once this instance has unpacked more than {@link #MAX_UNPACKED} bytes.
+     * Closing the wrapper has no effect.
+     */
+    InputStream limitSize(String name, InputStream in) {
         return new InputStream() {
             @Override
             public int read() throws IOException {

@@ -1,11 +1,11 @@
 package dev.regente.labs;
 
-/** The first word of each message between the grader and the JVM of a submission. */
-enum Op {
+/** The type of a message between the grader and a submission's JVM. Each message starts with it. */
+enum Opcode {
     // from the grader
     LOAD,
     BEGIN,
-    REHEARSE,
+    SIMULATE,
     CREATE,
     EVENT,
     SAVE,
@@ -26,18 +26,18 @@ enum Op {
     END;
 
     Wire write(Wire wire) {
-        return wire.constant(this);
+        return wire.writeEnum(this);
     }
 
-    static Op read(Wire wire) {
-        return wire.constant(Op.class);
+    static Opcode read(Wire wire) {
+        return wire.readEnum(Opcode.class);
     }
 
-    /** Reads the next message, which must be this one. */
+    /** Reads the next opcode, and throws if it is not this one. */
     void expect(Wire wire) {
-        Op found = read(wire);
+        Opcode found = read(wire);
         if (found != this) {
-            throw Wire.broken(found + " in place of " + this);
+            throw Wire.protocolError(found + " in place of " + this);
         }
     }
 }

@@ -10,23 +10,26 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
 
-/** Creates the student's kernels, and notes the fields that they do not save and restore. It changes no verdict. */
-final class UnsavedState implements KernelFactory {
-    /** Only the beginning of each run is checked: a check costs much more than an event. */
+/**
+ * Wraps a kernel factory to detect fields that the student's kernel loses in {@code save()} and {@code restore()}. It
+ * only produces a warning, and never fails a test.
+ */
+final class UnsavedStateDetector implements KernelFactory {
+    /** How many events of each run are checked. A check costs much more than handling an event. */
     private static final int CHECKED_EVENTS = 200;
 
     private final KernelFactory kernels;
     private final Set<String> fields = new ConcurrentSkipListSet<>();
     private int checked;
 
-    UnsavedState(KernelFactory kernels) {
+    UnsavedStateDetector(KernelFactory kernels) {
         this.kernels = kernels;
     }
 
     /** Returns a warning that names the fields; empty if all state is saved. */
     @Override
-    public List<String> warnings(Words words) {
-        return fields.isEmpty() ? List.of() : List.of(words.say("unsaved", String.join(", ", fields)));
+    public List<String> warnings(LocalizedTexts texts) {
+        return fields.isEmpty() ? List.of() : List.of(texts.format("unsaved", String.join(", ", fields)));
     }
 
     @Override

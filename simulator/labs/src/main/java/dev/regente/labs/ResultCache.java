@@ -16,28 +16,28 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The results of earlier gradings, one file for each submission. A result is used again as long as the submission's
- * files, the lab, the secret and the language are the same.
+ * Caches grading results in one file per submission. A result is reused as long as the submission's files, the lab, the
+ * secret, the language and Regente's version are unchanged.
  */
-final class Results {
+final class ResultCache {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path directory;
     private final Lab lab;
-    private final Words words;
-    private final String circumstances;
+    private final LocalizedTexts texts;
+    private final String configuration;
 
-    Results(Path directory, Lab lab, byte[] secret, Words words) throws IOException {
+    ResultCache(Path directory, Lab lab, byte[] secret, LocalizedTexts texts) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.lab = lab;
-        this.words = words;
-        String version = Results.class.getPackage().getImplementationVersion();
-        this.circumstances = version + "\n" + words + "\n" + HexFormat.of().formatHex(secret) + "\n"
+        this.texts = texts;
+        String version = ResultCache.class.getPackage().getImplementationVersion();
+        this.configuration = version + "\n" + texts + "\n" + HexFormat.of().formatHex(secret) + "\n"
                 + lab.withPoints(lab.tests().stream().collect(Collectors.toMap(Lab.Test::number, test -> 0)));
     }
 
-    /** Replaces a file at once, so that no reader sees half of it. */
-    static void replace(Path file, byte[] content) throws IOException {
+    /** Replaces a file by renaming a temporary one, so that no reader sees a partly written file. */
+    static void replaceFile(Path file, byte[] content) throws IOException {
         Path next = file.resolveSibling(file.getFileName() + ".new");
         Files.write(next, content);
         Files.move(next, file, StandardCopyOption.REPLACE_EXISTING);
@@ -61,7 +61,7 @@ final class Results {
         List<Judge.Verdict> verdicts = new ArrayList<>();
         for (JsonNode each : result.path("verdicts")) {
             Lab.Test test = lab.tests().get(each.path("test").asInt() - 1);
-            String hint = each.path("hint").asText(); // in the words of the submission's programming language
+            String hint = each.path("hint").asText(); // already worded for the submission's programming language
             verdicts.add(new Judge.Verdict(
                     test.with(new Lab.Text(hint, hint), test.points()),
                     each.path("runs").asInt(),
@@ -73,8 +73,8 @@ final class Results {
         return new Grade(submission, verdicts, result.path("problem").textValue(), true, warnings);
     }
 
-    /** Keeps a result, or forgets an earlier one if there is no grade. */
-    void keep(Grade grade, List<? extends SourceFile> files) throws IOException {
+    /** Stores a result. If the submission is ungraded, deletes its earlier result instead. */
+    void store(Grade grade, List<? extends SourceFile> files) throws IOException {
         if (!grade.graded()) {
             Files.deleteIfExists(file(grade.submission()));
             return;
@@ -85,7 +85,7 @@ final class Results {
         for (Judge.Verdict each : grade.verdicts()) {
             verdicts.addObject()
                     .put("test", each.test().number())
-                    .put("hint", each.test().hint().in(words.portuguese()))
+                    .put("hint", each.test().hint().in(texts.portuguese()))
                     .put("runs", each.runs())
                     .put("seed", each.seed())
                     .put("reason", each.reason());
@@ -93,7 +93,7 @@ final class Results {
         result.put("problem", grade.problem());
         ArrayNode warnings = result.putArray("warnings");
         grade.warnings().forEach(warnings::add);
-        replace(file(grade.submission()), JSON.writeValueAsBytes(result));
+        replaceFile(file(grade.submission()), JSON.writeValueAsBytes(result));
     }
 
     private Path file(Submission submission) {
@@ -101,7 +101,7 @@ final class Results {
     }
 
     private String digest(List<? extends SourceFile> files) {
-        StringBuilder all = new StringBuilder(circumstances);
+        StringBuilder all = new StringBuilder(configuration);
         files.forEach(file -> all.append(file.name() + "\0" + file.text().length() + "\0" + file.text()));
         return Sha256.of(all.toString().getBytes(StandardCharsets.UTF_8));
     }

@@ -8,11 +8,12 @@ import java.util.TimerTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Ends this JVM when a step takes too much processor time, and reports the line where it is. Time in which other
- * programs have the processors does not count, so the result is the same on a busy machine.
+ * A watchdog that halts this JVM when one step, such as a call of the student's code, uses too much CPU time, and
+ * reports the line that was running. It measures CPU time instead of elapsed time, so that the result is the same on a
+ * busy machine.
  */
-final class HandlerLimit extends TimerTask {
-    /** The exit code of a JVM that this class ended. */
+final class CpuTimeWatchdog extends TimerTask {
+    /** The exit code of a JVM that this watchdog halted. */
     static final int EXCEEDED = 86;
 
     private static final long PERIOD_MILLIS = 500;
@@ -20,22 +21,22 @@ final class HandlerLimit extends TimerTask {
     private final Thread worker = Thread.currentThread();
     private final PrintStream report;
     private final long maxSeconds;
-    private volatile long step; // odd while one runs
+    private volatile long step; // odd while a step is running
     private long seen;
     private long usedBefore;
 
-    private HandlerLimit(PrintStream report, long maxSeconds) {
+    private CpuTimeWatchdog(PrintStream report, long maxSeconds) {
         this.report = report;
         this.maxSeconds = maxSeconds;
     }
 
     /**
-     * Watches the current thread.
+     * Starts a watchdog for the current thread.
      *
-     * @param report gets one line before the JVM ends
+     * @param report receives a one-line explanation before the JVM halts
      */
-    static HandlerLimit start(PrintStream report, long maxSeconds) {
-        HandlerLimit limit = new HandlerLimit(report, maxSeconds);
+    static CpuTimeWatchdog start(PrintStream report, long maxSeconds) {
+        CpuTimeWatchdog limit = new CpuTimeWatchdog(report, maxSeconds);
         new Timer("limit", true).schedule(limit, PERIOD_MILLIS, PERIOD_MILLIS);
         return limit;
     }
@@ -62,7 +63,7 @@ final class HandlerLimit extends TimerTask {
             seen = now;
             usedBefore = used;
         } else if (used - usedBefore > TimeUnit.SECONDS.toNanos(maxSeconds)) {
-            StackTraceElement[] line = StudentException.line(worker.getStackTrace());
+            StackTraceElement[] line = StudentException.findStudentFrame(worker.getStackTrace());
             report.print("it did not return within " + maxSeconds + " s of processor time"
                     + (line.length == 0 ? "" : "; it is at " + line[0]));
             report.flush();
