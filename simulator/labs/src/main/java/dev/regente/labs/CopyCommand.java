@@ -1,5 +1,8 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

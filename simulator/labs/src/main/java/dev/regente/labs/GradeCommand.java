@@ -1,5 +1,23 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.grading.Grade;
+import dev.regente.labs.grading.GradeSheet;
+import dev.regente.labs.grading.Gradebook;
+import dev.regente.labs.grading.Grader;
+import dev.regente.labs.grading.ResultCache;
+import dev.regente.labs.grading.Similarity;
+import dev.regente.labs.grading.SubmissionTimes;
+import dev.regente.labs.process.Sandbox;
+import dev.regente.labs.source.SourceFile;
+import dev.regente.labs.source.Sources;
+import dev.regente.labs.submission.GradescopeExport;
+import dev.regente.labs.submission.LatePolicy;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.submission.SubmissionDownload;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
 import dev.regente.sim.jvm.Workers;
 import java.io.IOException;
 import java.io.PrintWriter;

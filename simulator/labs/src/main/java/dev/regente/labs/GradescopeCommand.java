@@ -1,5 +1,10 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.process.ChildJvm;
+import dev.regente.labs.project.ProjectLibrary;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.files.Resources;
 import java.io.File;
 import java.io.IOException;

@@ -1,5 +1,9 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.jvm.HandlerWatch;
 import dev.regente.sim.replay.LauncherCommand;
 import dev.regente.sim.scenario.ScenarioException;
@@ -65,7 +69,7 @@ public final class LabCommand implements Callable<Integer> {
                 return status;
             } catch (ScenarioException | IllegalArgumentException e) {
                 throw new CommandLine.ParameterException(spec.commandLine(), texts.translate(e.getMessage()), e);
-            } catch (Program.Unusable | HandlerWatch.NoReturn e) {
+            } catch (UnusableSubmissionException | HandlerWatch.NoReturn e) {
                 out.println(texts.translate(e.getMessage()));
                 out.flush();
                 return FAILED;
@@ -92,7 +96,7 @@ public final class LabCommand implements Callable<Integer> {
         }
 
         abstract int run(LocalizedTexts texts, PrintWriter out)
-                throws IOException, InterruptedException, Program.Unusable;
+                throws IOException, InterruptedException, UnusableSubmissionException;
     }
 
     /** {@code lab list}: lists the bundled labs. */

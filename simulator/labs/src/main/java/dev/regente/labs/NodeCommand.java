@@ -12,6 +12,13 @@ import dev.regente.election.storage.StorageException;
 import dev.regente.election.tcp.Address;
 import dev.regente.election.tcp.MeshConfig;
 import dev.regente.election.tcp.MeshException;
+import dev.regente.labs.check.SuccessorCheck;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.node.NodeEventPrinter;
+import dev.regente.labs.node.SocketKernel;
+import dev.regente.labs.project.Project;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.Sale;
 import dev.regente.sim.algorithm.paper.Setting;
 import dev.regente.sim.scenario.Scenario;
@@ -84,7 +91,8 @@ final class NodeCommand extends LabCommand.Base {
     private boolean messages;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException, InterruptedException, Program.Unusable {
+    int run(LocalizedTexts texts, PrintWriter out)
+            throws IOException, InterruptedException, UnusableSubmissionException {
         Map<NodeId, Address> nodes = parsePeers(texts);
         try (Project student = Project.open(project, texts)) {
             Lab lab = student.lab();

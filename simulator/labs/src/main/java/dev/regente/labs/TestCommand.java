@@ -1,5 +1,12 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.program.OutputCapture;
+import dev.regente.labs.program.UnsavedStateDetector;
+import dev.regente.labs.project.Project;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.jvm.HandlerWatch;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,7 +37,7 @@ final class TestCommand extends LabCommand.Base {
     private Long seed;
 
     @Override
-    int run(LocalizedTexts texts, PrintWriter out) throws IOException, Program.Unusable {
+    int run(LocalizedTexts texts, PrintWriter out) throws IOException, UnusableSubmissionException {
         Lab lab = Project.readLab(project, texts);
         if (only < 0 || only > lab.tests().size()) {
             throw new IllegalArgumentException(

@@ -1,6 +1,9 @@
 /**
- * Labs: assignments that grade themselves. A {@link dev.regente.labs.Lab} has scenarios and tests with points. The
- * student writes a kernel, and {@link dev.regente.labs.Judge} runs it in virtual time and checks the results. When a
- * teacher grades a student's class, it runs in a separate JVM, and only its behaviour counts.
+ * Programming assignments that grade themselves. A student writes a kernel, and a lab's tests run it in the simulator
+ * and award points. This package has the {@code regente lab} commands and the main class of the Gradescope autograder.
+ *
+ * <p>Each subpackage uses only those before it in this list: {@code text}, {@code source}, {@code check},
+ * {@code definition}, {@code judge}, {@code program}, {@code process}, {@code node}, {@code project},
+ * {@code submission}, {@code grading}.
  */
 package dev.regente.labs;

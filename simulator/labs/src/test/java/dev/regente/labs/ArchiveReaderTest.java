@@ -4,6 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.labs.source.ArchiveReader;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.Sources;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.submission.SubmissionDownload;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

@@ -2,6 +2,10 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.text.LocalizedTexts;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,12 @@
 package dev.regente.labs;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -49,7 +56,7 @@ final class Course {
 
     /** Compiles the texts of some files as {@code lab test} does. */
     static Program compile(List<String> sources, String kernel, LocalizedTexts texts)
-            throws IOException, Program.Unusable {
+            throws IOException, UnusableSubmissionException {
         List<JavaSource> files = new ArrayList<>();
         for (String source : sources) {
             files.add(JavaSource.of("file " + (files.size() + 1), source));

@@ -7,6 +7,13 @@ import dev.regente.election.kernel.Event;
 import dev.regente.election.kernel.Host;
 import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.ReasonTranslator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.MatchResult;
@@ -195,6 +202,6 @@ class CourseTest {
     void classThatSharesMemoryBetweenNodesIsRejected() {
         String source = Course.solution("ring")
                 .replace("private boolean sent;", "private boolean sent; private static int highest;");
-        assertThatThrownBy(() -> lost("ring", source)).isInstanceOf(Program.Unusable.class);
+        assertThatThrownBy(() -> lost("ring", source)).isInstanceOf(UnusableSubmissionException.class);
     }
 }

@@ -3,6 +3,17 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.grading.GeneratedRemarks;
+import dev.regente.labs.grading.Grade;
+import dev.regente.labs.grading.GradeSheet;
+import dev.regente.labs.grading.SheetDate;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.submission.LatePolicy;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -91,7 +102,7 @@ class GradeSheetTest {
                 Course.solution("ring").replace("own = place", "own = System.identityHashCode(this) + place"))) {
             for (LocalizedTexts texts : List.of(new LocalizedTexts(true), new LocalizedTexts(false))) {
                 assertThatThrownBy(() -> Course.compile(List.of(source), "Ring", texts))
-                        .isInstanceOf(Program.Unusable.class)
+                        .isInstanceOf(UnusableSubmissionException.class)
                         .satisfies(old -> assertThat(new GeneratedRemarks(Course.lab("ring"))
                                         .removeFrom(teachers + old.getMessage() + "\nAté logo"))
                                 .isEqualTo(teachers + "Até logo"));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.regente.labs.process.Sandbox;
 import dev.regente.support.Programs;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;

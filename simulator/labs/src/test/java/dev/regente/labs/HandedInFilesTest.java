@@ -3,6 +3,16 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.labs.grading.GradeSheet;
+import dev.regente.labs.grading.SubmissionTimes;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.submission.LatePolicy;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.ReasonTranslator;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -121,7 +131,7 @@ class HandedInFilesTest {
         List<JavaSource> starters = List.of(JavaSource.of("Ring.java", STARTER));
         if (each.question() != null) {
             assertThatThrownBy(() -> SourceSelection.of(sources, "Ring", starters, WORDS))
-                    .isInstanceOfSatisfying(Program.Unusable.class, e -> assertThat(e.needsReview())
+                    .isInstanceOfSatisfying(UnusableSubmissionException.class, e -> assertThat(e.needsReview())
                             .isTrue())
                     .hasMessageContaining(each.question());
         } else {
@@ -138,7 +148,7 @@ class HandedInFilesTest {
     void packagesOfProjectAndJdkAreRefused(String name) {
         List<String> sources = List.of("package " + name + ";\npublic class Ring {}");
         assertThatThrownBy(() -> Course.compile(sources, "Ring", WORDS))
-                .isInstanceOf(Program.Unusable.class)
+                .isInstanceOf(UnusableSubmissionException.class)
                 .hasMessageContaining("the package " + name + " is reserved");
     }
 

@@ -2,6 +2,15 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.process.KernelProcess;
+import dev.regente.labs.process.Sandbox;
+import dev.regente.labs.program.ClassCompiler;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.support.Programs;
 import java.io.IOException;
 import java.net.InetAddress;

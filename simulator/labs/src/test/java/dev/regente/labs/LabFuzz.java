@@ -3,6 +3,9 @@ package dev.regente.labs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.source.Sources;
 import dev.regente.sim.scenario.ScenarioException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -3,6 +3,12 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.source.util.JavacTask;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.program.ClassCompiler;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.text.LocalizedTexts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,6 +3,13 @@ package dev.regente.labs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.regente.labs.grading.SubmissionTimes;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.Sources;
+import dev.regente.labs.submission.GradescopeExport;
+import dev.regente.labs.submission.LatePolicy;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

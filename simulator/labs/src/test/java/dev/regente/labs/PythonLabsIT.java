@@ -2,6 +2,13 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.process.PythonKernelFactory;
+import dev.regente.labs.source.PythonProgram;
+import dev.regente.labs.source.PythonSource;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.cli.SimCommand;
 import dev.regente.support.Programs;
 import java.io.IOException;

@@ -2,6 +2,11 @@ package dev.regente.labs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.scenario.Proposition;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -77,7 +82,7 @@ class ReasonTranslatorTest {
         try {
             Program program = Course.compile(List.of(source), "Ring", PORTUGUESE);
             assertThat(program).as("a program with " + code).isNull();
-        } catch (Program.Unusable e) {
+        } catch (UnusableSubmissionException e) {
             assertThat(e).hasMessageStartingWith("Usa o que um kernel");
             assertPortuguese(e.getMessage());
         }

@@ -1,0 +1,166 @@
+package dev.regente.labs.check;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import dev.regente.sim.scenario.Scenario;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Checks after each event that a node follows the leader that the lab's {@link Rule} allows. The check uses only
+ * published notices and the senders of messages, never the state of the student's kernel.
+ */
+public final class FollowedLeaderCheck implements Checker {
+    /** Which node may be followed as the leader. */
+    public enum Rule {
+        /** Not checked. */
+        ANY,
+        /** A node that has been elected in this run. */
+        LEADER,
+        /** The same node as all others, during the whole run. */
+        WINNER,
+        /** The highest node that it has heard within a timeout. */
+        HEARD,
+        /** The highest node that it does not suspect. */
+        TRUSTED
+    }
+
+    /** What one node has learned about its peers since it last started. */
+    private static final class View {
+        NodeId leader;
+        /** When the process started, resumed, or began to follow nobody. */
+        long since;
+
+        final Map<NodeId, Long> lastHeard = new TreeMap<>();
+        /** When each peer was last heard again after a silence, or trusted again after a suspicion. */
+        final Map<NodeId, Long> backSince = new TreeMap<>();
+
+        final Map<NodeId, Long> suspectedSince = new TreeMap<>();
+    }
+
+    private final Rule rule;
+    private final long timeoutNanos;
+    /** The shortest silence after which a node that counts heartbeat periods may consider a peer failed. */
+    private final long shortestSilenceNanos;
+    /**
+     * How long a node may take to react. This allows solutions that check their peers only once per timeout; scenarios
+     * may set tighter limits.
+     */
+    private final long graceNanos;
+
+    private final Map<NodeId, View> views = new TreeMap<>();
+    private final Set<NodeId> elected = new TreeSet<>();
+    private NodeId winner;
+
+    public FollowedLeaderCheck(Rule rule, Scenario.Cluster cluster) {
+        this.rule = rule;
+        this.timeoutNanos = cluster.timeoutNanos();
+        this.shortestSilenceNanos = cluster.timeoutNanos() - cluster.heartbeatNanos();
+        this.graceNanos = cluster.timeoutNanos() + cluster.heartbeatNanos();
+        if (cluster.initialLeader() != null) {
+            elected.add(cluster.initialLeader());
+        }
+    }
+
+    @Override
+    public void after(Occurrence occurrence, World world) {
+        NodeId node = occurrence.node();
+        long now = world.now();
+        if (occurrence.kind() == Occurrence.Kind.STARTED) {
+            views.put(node, new View());
+        }
+        View view = rule == Rule.ANY || node == null ? null : views.get(node);
+        if (view == null) {
+            return;
+        } else if (occurrence.kind() == Occurrence.Kind.STARTED || occurrence.kind() == Occurrence.Kind.RESUMED) {
+            view.since = now;
+        } else if (occurrence.kind() == Occurrence.Kind.RECEIVED) {
+            if (rule == Rule.HEARD && silenceNanos(view, occurrence.from(), now) >= shortestSilenceNanos) {
+                view.backSince.put(occurrence.from(), now);
+            }
+            view.lastHeard.put(occurrence.from(), now);
+        }
+        String violation = null;
+        for (Notice notice : occurrence.notices()) {
+            violation = violation == null ? applyNotice(node, view, notice, now) : violation;
+        }
+        if (violation == null && occurrence.event() != null) {
+            violation = findLeaderViolation(node, view, world);
+        }
+        if (violation != null) {
+            world.violation("following", node, violation);
+        }
+    }
+
+    /** Applies a notice to the view. Returns a description of the violation, or null if the notice is valid. */
+    private String applyNotice(NodeId node, View view, Notice notice, long now) {
+        if (notice instanceof ElectionNotice.Elected) {
+            elected.add(node);
+        } else if (notice instanceof ElectionNotice.LeaderChanged changed) {
+            view.since = changed.leader() == null && view.leader != null ? now : view.since;
+            view.leader = changed.leader();
+        } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Suspected suspected) {
+            if (view.suspectedSince.put(suspected.peer(), now) != null) {
+                return "suspects node " + suspected.peer().number() + " again, and has not trusted it in between";
+            }
+        } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Trusted trusted) {
+            view.backSince.put(trusted.peer(), now);
+            if (view.suspectedSince.remove(trusted.peer()) == null) {
+                return "trusts node " + trusted.peer().number() + " again, and has not suspected it";
+            }
+        }
+        return null;
+    }
+
+    private String findLeaderViolation(NodeId node, View view, World world) {
+        NodeId leader = view.leader;
+        long now = world.now();
+        if (leader == null) {
+            boolean needsOne = rule == Rule.HEARD || rule == Rule.TRUSTED;
+            return needsOne && now - view.since > timeoutNanos + graceNanos ? "still follows nobody" : null;
+        }
+        String follows = "follows node " + leader.number();
+        if (rule == Rule.LEADER) {
+            return elected.contains(leader) ? null : follows + ", which has not been elected";
+        } else if (rule == Rule.WINNER) {
+            winner = winner == null ? leader : winner;
+            return leader.equals(winner) ? null : follows + ", and node " + winner.number() + " was followed before";
+        } else if (!leader.equals(node) && isAbsentPastGrace(view, leader, now)) {
+            return follows + (rule == Rule.HEARD ? ", which it does not hear" : ", which it suspects");
+        } else if (node.compareTo(leader) > 0) {
+            return follows + ", which is lower than itself";
+        }
+        for (NodeId other : world.nodes()) {
+            if (other.compareTo(leader) > 0 && isPresentPastGrace(view, other, now)) {
+                return follows
+                        + (rule == Rule.HEARD ? ", though it hears node " : ", though it trusts node ")
+                        + other.number();
+            }
+        }
+        return null;
+    }
+
+    private static long silenceNanos(View view, NodeId peer, long now) {
+        return view.lastHeard.containsKey(peer) ? now - view.lastHeard.get(peer) : Long.MAX_VALUE;
+    }
+
+    private boolean isAbsentPastGrace(View view, NodeId peer, long now) {
+        return now - view.since > timeoutNanos + graceNanos
+                && (rule == Rule.HEARD
+                        ? silenceNanos(view, peer, now) > timeoutNanos + graceNanos
+                        : now - view.suspectedSince.getOrDefault(peer, now) > graceNanos);
+    }
+
+    private boolean isPresentPastGrace(View view, NodeId peer, long now) {
+        boolean present = rule == Rule.HEARD
+                ? silenceNanos(view, peer, now) < shortestSilenceNanos
+                : !view.suspectedSince.containsKey(peer);
+        return present && now - Math.max(view.since, view.backSince.getOrDefault(peer, 0L)) > graceNanos;
+    }
+}

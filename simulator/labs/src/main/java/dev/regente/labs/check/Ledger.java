@@ -1,0 +1,100 @@
+package dev.regente.labs.check;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.text.PlainText;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Tracks the sales that the nodes of a replicated log have recorded, and checks that all nodes record them in the same
+ * order. It is immutable because a search stores one in each state.
+ *
+ * @param order the sales that any node has recorded, in the order in which all nodes must record them
+ * @param counts how many of them each running process has recorded
+ */
+public record Ledger(List<String> order, Map<NodeId, Integer> counts) {
+    public static final Ledger EMPTY = new Ledger(List.of(), Map.of());
+    /** The name of the property in violations. */
+    public static final String PROPERTY = "sales";
+    /**
+     * The maximum number of sales in a test. Every id has exactly two digits, so that no id is a substring of another.
+     */
+    public static final int MAX_SALES = 99;
+
+    /**
+     * Returns the id of the sale with this number, starting at 1. The string is interned, so that {@code ==} behaves
+     * the same in every test.
+     */
+    public static String id(int number) {
+        return String.format(Locale.ROOT, "sale-%02d", number).intern();
+    }
+
+    int count(NodeId node) {
+        return counts.getOrDefault(node, 0);
+    }
+
+    /**
+     * Returns the rule that a node would violate by recording this sale next, or null if there is none.
+     *
+     * @param sold the ids that clients may have sent
+     */
+    public String findViolation(NodeId node, String sale, List<String> sold) {
+        int position = count(node);
+        if (!sold.contains(sale)) {
+            return "records \"" + PlainText.truncate(String.valueOf(sale)) + "\", which no client has sent";
+        } else if (order.subList(0, position).contains(sale)) {
+            return "records " + sale + " twice";
+        } else if (position < order.size() && !order.get(position).equals(sale)) {
+            return "records " + sale + " in position " + (position + 1) + ", where " + order.get(position)
+                    + " was recorded before";
+        }
+        return null;
+    }
+
+    /** Returns the ledger after a node has recorded a sale that passed {@link #findViolation}. */
+    public Ledger with(NodeId node, String sale) {
+        List<String> longer = new ArrayList<>(order);
+        if (count(node) == order.size()) {
+            longer.add(sale);
+        }
+        Map<NodeId, Integer> more = new TreeMap<>(counts);
+        more.put(node, count(node) + 1);
+        return new Ledger(longer, more);
+    }
+
+    /** Returns the ledger after a node has crashed. The node records from the beginning when it restarts. */
+    public Ledger without(NodeId node) {
+        Map<NodeId, Integer> fewer = new TreeMap<>(counts);
+        fewer.remove(node);
+        return new Ledger(order, fewer);
+    }
+
+    /** Returns a violation if a recorded sale is on too few disks to be durable, or null if it is on a majority. */
+    public static String findDurabilityViolation(String sale, long disks, int nodes) {
+        return 2 * disks > nodes
+                ? null
+                : sale + " is recorded, but its id is on only " + disks + " of " + nodes + " disks";
+    }
+
+    /** Whether the id of a sale is somewhere in these stores. Their format is the student's choice. */
+    public static boolean isOnDisk(String sale, Map<String, List<Value>> stores) {
+        return stores.values().stream().flatMap(List::stream).anyMatch(each -> contains(each, sale));
+    }
+
+    private static boolean contains(Value value, String sale) {
+        if (value instanceof Value.Text text) {
+            return text.value().contains(sale);
+        } else if (value instanceof Value.Bytes bytes) {
+            return new String(bytes.toArray(), StandardCharsets.ISO_8859_1).contains(sale);
+        } else if (value instanceof Value.Seq seq) {
+            return seq.items().stream().anyMatch(item -> contains(item, sale));
+        }
+        return value instanceof Value.Rec rec
+                && (rec.has(sale) || rec.fields().values().stream().anyMatch(field -> contains(field, sale)));
+    }
+}

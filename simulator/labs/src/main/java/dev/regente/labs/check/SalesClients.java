@@ -1,0 +1,135 @@
+package dev.regente.labs.check;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.Simulation;
+import dev.regente.sim.core.World;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.scenario.Units;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Simulates the clients of a replicated log during one run: sends their sales, and checks what the nodes record. */
+public final class SalesClients implements Checker {
+    private static final long RETRY_NANOS = 500_000_000;
+
+    private final List<Order> orders;
+    private final List<String> sold = new ArrayList<>();
+    private Ledger ledger = Ledger.EMPTY;
+    private World world;
+
+    /**
+     * A sale in a test: {@code 2s}, or {@code 2s to 3}.
+     *
+     * @param node the node that receives the sale exactly once, or null for a client that looks for the leader and
+     *     retries
+     */
+    public record Order(long atNanos, NodeId node) {
+        private static final Pattern FORM = Pattern.compile("(\\S+)(?: to (\\d{1,9}))?");
+
+        public static Order parse(String text) {
+            Matcher parts = FORM.matcher(text);
+            if (!parts.matches()) {
+                throw new IllegalArgumentException("a sale is written 2s, or 2s to 3, not \"" + text + "\"");
+            }
+            return new Order(
+                    Units.nanos(parts.group(1)),
+                    parts.group(2) == null ? null : NodeId.of(Integer.parseInt(parts.group(2))));
+        }
+    }
+
+    public SalesClients(List<String> sales) {
+        this.orders = sales.stream().map(Order::parse).toList();
+    }
+
+    /** Schedules the first request of each client. */
+    public void schedule(Simulation simulation, LeaderView view) {
+        world = simulation;
+        for (int i = 0; i < orders.size(); i++) {
+            Order order = orders.get(i);
+            Sale sale = new Sale(Ledger.id(i + 1));
+            Choices.Stream random = simulation.choices().stream("workload/" + sale.id());
+            simulation.at(order.atNanos(), now -> {
+                sold.add(sale.id());
+                if (order.node() == null) {
+                    send(sale, now, view, random);
+                } else {
+                    now.ask(order.node(), LeaderView.PART, sale);
+                }
+            });
+        }
+    }
+
+    /**
+     * Sends a sale to a leader and to a random node, and retries until a leader has recorded it. That leader receives
+     * the sale once more, as if its acknowledgement had been lost.
+     */
+    private void send(Sale sale, Simulation simulation, LeaderView view, Choices.Stream random) {
+        List<NodeId> leaders = view.leaders(simulation);
+        NodeId leader = leaders.isEmpty() ? null : leaders.get(random.choose(leaders.size()));
+        NodeId any = simulation.nodes().get(random.choose(simulation.nodes().size()));
+        if (leader != null) {
+            simulation.ask(leader, LeaderView.PART, sale);
+        }
+        if (!any.equals(leader)) {
+            simulation.ask(any, LeaderView.PART, sale);
+        }
+        if (leader == null || !ledger.order().subList(0, ledger.count(leader)).contains(sale.id())) {
+            simulation.at(simulation.now() + RETRY_NANOS, later -> send(sale, later, view, random));
+        }
+    }
+
+    @Override
+    public void after(Occurrence occurrence, World now) {
+        NodeId node = occurrence.node();
+        if (occurrence.kind() == Occurrence.Kind.CRASHED) {
+            ledger = ledger.without(node);
+        }
+        for (Notice notice : occurrence.notices()) {
+            if (notice instanceof Sale.Recorded recorded && !orders.isEmpty()) {
+                String violation = ledger.findViolation(node, recorded.id(), sold);
+                if (violation == null && ledger.count(node) == ledger.order().size()) {
+                    violation = findDurabilityViolation(recorded.id());
+                }
+                if (violation != null) {
+                    now.violation(Ledger.PROPERTY, node, violation);
+                    return;
+                }
+                ledger = ledger.with(node, recorded.id());
+            }
+        }
+    }
+
+    private String findDurabilityViolation(String sale) {
+        long disks = world.nodes().stream()
+                .map(node -> world.disk(node).restored(LeaderView.PART).stores())
+                .filter(stores -> Ledger.isOnDisk(sale, stores))
+                .count();
+        return Ledger.findDurabilityViolation(sale, disks, world.nodes().size());
+    }
+
+    /**
+     * Describes a sale that is missing at the end of the run, or returns null if all running nodes have recorded all
+     * sales.
+     */
+    public String findMissingSale() {
+        for (int i = 0; i < orders.size(); i++) {
+            if (orders.get(i).node() == null && !ledger.order().contains(Ledger.id(i + 1))) {
+                return "no node has recorded " + Ledger.id(i + 1) + " by the end of the run";
+            }
+        }
+        for (NodeId node : world.nodes()) {
+            if (world.isUp(node) && ledger.count(node) < ledger.order().size()) {
+                return ledger.order().get(ledger.count(node)) + " was recorded, but node " + node.number()
+                        + " does not have it at the end of the run";
+            }
+        }
+        return null;
+    }
+}

@@ -1,0 +1,44 @@
+package dev.regente.labs.check;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Occurrence;
+import dev.regente.sim.core.World;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Checks that the nodes of a ring send messages only to their successor. They can learn other ids only from messages.
+ */
+public final class SuccessorCheck implements Checker {
+    private final Map<NodeId, NodeId> successors = new TreeMap<>();
+
+    /** Records a node's successor, and returns a setting that lists only the node and that successor. */
+    public Setting restrict(Setting setting) {
+        NodeId successor = setting.ahead(1);
+        successors.put(setting.self(), successor);
+        return new Setting(
+                setting.self(),
+                setting.size() == 1 ? List.of(setting.self()) : List.of(setting.self(), successor),
+                0,
+                setting.starts(),
+                setting.restarted(),
+                null,
+                setting.timeoutNanos(),
+                setting.heartbeatNanos(),
+                setting.settings());
+    }
+
+    @Override
+    public void after(Occurrence occurrence, World world) {
+        for (Occurrence.Sent sent : occurrence.sent()) {
+            NodeId successor = successors.getOrDefault(occurrence.node(), sent.to());
+            if (!sent.to().equals(successor)) {
+                String detail = "sends to " + sent.to() + ", and knows only its successor, " + successor;
+                world.violation("successor-only", occurrence.node(), detail);
+            }
+        }
+    }
+}

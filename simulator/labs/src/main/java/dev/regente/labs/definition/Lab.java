@@ -1,0 +1,397 @@
+package dev.regente.labs.definition;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
+import dev.regente.labs.check.FollowedLeaderCheck;
+import dev.regente.labs.check.Ledger;
+import dev.regente.labs.check.SalesClients;
+import dev.regente.labs.text.PythonWording;
+import dev.regente.sim.explore.Bounds;
+import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.scenario.ScenarioException;
+import dev.regente.sim.scenario.ScenarioSetting;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+
+/**
+ * An assignment: the class to write, and the tests with their points. Read from a {@code lab.yaml};
+ * {@code docs/labs/README.md} describes its keys.
+ *
+ * @param name the name of its directory
+ * @param kernel the simple name of the class that the student writes
+ * @param successorOnly whether a node knows only itself and its successor, as on a ring
+ * @param follows the rule for which leader a node may follow at any moment of a run
+ */
+public record Lab(
+        String name,
+        Text title,
+        String kernel,
+        boolean successorOnly,
+        FollowedLeaderCheck.Rule follows,
+        List<Test> tests) {
+    private static final int MAX_RUNS = 10_000;
+    /**
+     * The seed of a test's first fixed run. It does not depend on the secret, and is above all seeds that {@code lab
+     * test} uses.
+     */
+    private static final long FIRST_FIXED_SEED = MAX_RUNS + 1;
+
+    private static final Set<String> KEYS = Set.of("title", "kernel", "knows", "follows", "tests");
+    private static final int MAX_STATES = 1_000_000;
+    private static final Set<String> TEST_KEYS = Set.of(
+            "name",
+            "hint",
+            "points",
+            "scenario",
+            "fixed",
+            "set",
+            "runs",
+            "draws",
+            "ids",
+            "leader",
+            "messages",
+            "sales",
+            "search",
+            "hidden");
+
+    /** A text in both languages. */
+    public record Text(String en, String pt) {
+        public String in(boolean portuguese) {
+            return portuguese ? pt : en;
+        }
+    }
+
+    /** The leader required at the end of a run. */
+    public enum Leader {
+        /** The leader is not checked. */
+        NOT_ASKED,
+        /** Any node on which all running nodes agree. */
+        AGREED,
+        /** The running node with the highest id, on which all agree. */
+        HIGHEST,
+        /** The running node with the lowest id, on which all agree. */
+        LOWEST
+    }
+
+    /** An exhaustive search of event orders within {@code bounds}, which stops after about {@code states} states. */
+    public record Search(long states, Bounds bounds) {}
+
+    /**
+     * A single run of a hand-written scenario that exposes a particular mistake. It does not inherit the settings and
+     * limits of its test.
+     */
+    public record Fixed(ScenarioSource scenario, List<ScenarioSetting> settings, List<String> sales) {}
+
+    /**
+     * A test. Each run has a different seed, and so different latencies, losses and faults.
+     *
+     * @param hint explains a failure
+     * @param randomIds whether each run draws the ids of its nodes, so that no node can know the highest without asking
+     * @param draws whether the nodes must make a random choice in each run
+     * @param messages the maximum number of messages per run, not counting heartbeats; negative for no limit
+     * @param sales when clients send sales, as {@link SalesClients.Order} reads it
+     * @param search null for a test with seeded runs
+     * @param hidden whether only the teacher runs it
+     * @param fixed the hand-written runs, which are executed after the seeded ones
+     */
+    public record Test(
+            int number,
+            Text name,
+            Text hint,
+            int points,
+            List<ScenarioSource> scenarios,
+            List<ScenarioSetting> settings,
+            int runs,
+            boolean randomIds,
+            boolean draws,
+            Leader leader,
+            long messages,
+            List<String> sales,
+            Search search,
+            boolean hidden,
+            List<Fixed> fixed) {
+
+        /** Returns the seeds of all runs, in their order. */
+        public long[] seeds(long first) {
+            return LongStream.concat(
+                            LongStream.range(first, first + runs),
+                            LongStream.range(FIRST_FIXED_SEED, FIRST_FIXED_SEED + fixed.size()))
+                    .toArray();
+        }
+
+        /**
+         * Returns the test definition that applies to the run with this seed: this test, or a derived one for a fixed
+         * run.
+         */
+        public Test forSeed(long seed) {
+            if (seed < FIRST_FIXED_SEED || seed >= FIRST_FIXED_SEED + fixed.size()) {
+                return this;
+            }
+            Fixed run = fixed.get((int) (seed - FIRST_FIXED_SEED));
+            return new Test(
+                    number,
+                    name,
+                    hint,
+                    points,
+                    List.of(run.scenario()),
+                    run.settings(),
+                    1,
+                    false,
+                    false,
+                    Leader.NOT_ASKED,
+                    -1,
+                    run.sales(),
+                    null,
+                    hidden,
+                    List.of());
+        }
+        /** Returns the scenario of the run with this seed. Consecutive seeds cycle through the scenarios. */
+        public ScenarioSource scenario(long seed) {
+            return scenarios.get((int) Math.floorMod(seed - 1, (long) scenarios.size()));
+        }
+
+        /** Returns a copy with another hint and other points. */
+        public Test with(Text otherHint, int otherPoints) {
+            return new Test(
+                    number,
+                    name,
+                    otherHint,
+                    otherPoints,
+                    scenarios,
+                    settings,
+                    runs,
+                    randomIds,
+                    draws,
+                    leader,
+                    messages,
+                    sales,
+                    search,
+                    hidden,
+                    fixed);
+        }
+    }
+
+    /** Returns this lab with other points for some of its tests, by their numbers. */
+    public Lab withPoints(Map<Integer, Integer> points) {
+        for (Map.Entry<Integer, Integer> each : points.entrySet()) {
+            if (each.getKey() < 1 || each.getKey() > tests.size() || each.getValue() < 0) {
+                throw new ScenarioException("there is no test " + each.getKey() + " that could be worth "
+                        + each.getValue() + " points; there are " + tests.size());
+            }
+        }
+        return withTests(test -> test.with(test.hint(), points.getOrDefault(test.number(), test.points())));
+    }
+
+    /** Returns this lab with hints that name the methods of the Python package. */
+    public Lab withPythonHints() {
+        return withTests(test -> test.with(
+                new Text(
+                        PythonWording.adaptHint(test.hint().en()),
+                        PythonWording.adaptHint(test.hint().pt())),
+                test.points()));
+    }
+
+    private Lab withTests(UnaryOperator<Test> change) {
+        return with(tests.stream().map(change).toList());
+    }
+
+    private Lab with(List<Test> others) {
+        return new Lab(name, title, kernel, successorOnly, follows, others);
+    }
+
+    public int points() {
+        return tests.stream().mapToInt(Test::points).sum();
+    }
+
+    /** Returns a copy that contains only this test, so that hidden tests are never sent to a submission's JVM. */
+    public Lab withOnlyTest(Test test) {
+        return with(List.of(test));
+    }
+
+    /**
+     * Reads a lab.
+     *
+     * @throws ScenarioException with the place and the reason if a value is wrong
+     */
+    public static Lab read(LabFiles files) throws IOException {
+        String location = files.name() + "/lab.yaml";
+        JsonNode root;
+        try {
+            root = new ObjectMapper(new YAMLFactory()).readTree(files.text("lab.yaml"));
+        } catch (com.fasterxml.jackson.core.JacksonException e) {
+            throw new ScenarioException(location + ", line "
+                    + (e.getLocation() == null ? 1 : e.getLocation().getLineNr()) + ": " + e.getOriginalMessage());
+        }
+        checkKeys(location, root, KEYS);
+        List<Test> tests = new ArrayList<>();
+        // hidden tests come last, so that the others have the same numbers for students and teachers
+        for (boolean hidden : new boolean[] {false, true}) {
+            for (JsonNode test : root.path("tests")) {
+                if (test.path("hidden").asBoolean() == hidden) {
+                    tests.add(parseTest(files, location + ", test " + (tests.size() + 1), test, tests.size() + 1));
+                }
+            }
+        }
+        if (tests.isEmpty()) {
+            throw new ScenarioException(location + ": there are no tests");
+        }
+        String kernel = root.path("kernel").asText();
+        if (!kernel.matches("[A-Z][A-Za-z0-9]*")) {
+            throw new ScenarioException(
+                    location + ": kernel is the name of a class, such as Ring, not \"" + kernel + "\"");
+        }
+        String knows = root.path("knows").asText("all");
+        String follows = requireOneOf(
+                location, "follows", root.path("follows").asText("any"), "any", "leader", "winner", "heard", "trusted");
+        return new Lab(
+                files.name(),
+                parseText(location, root, "title"),
+                kernel,
+                requireOneOf(location, "knows", knows, "all", "successor").equals("successor"),
+                FollowedLeaderCheck.Rule.valueOf(follows.toUpperCase(Locale.ROOT)),
+                List.copyOf(tests));
+    }
+
+    private static Test parseTest(LabFiles files, String location, JsonNode node, int number) throws IOException {
+        checkKeys(location, node, TEST_KEYS);
+        List<ScenarioSource> scenarios = new ArrayList<>();
+        for (String file : seededScenarioFiles(node)) {
+            scenarios.add(scenario(files, file));
+        }
+        List<Fixed> fixed = new ArrayList<>();
+        if (node.has("fixed") && !node.get("fixed").isArray()) {
+            throw new ScenarioException(
+                    location + ": fixed is a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
+        }
+        for (JsonNode run : node.path("fixed")) {
+            checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
+            fixed.add(new Fixed(
+                    scenario(files, fixedFile(run)), parseSettings(run), parseSales(location, run.path("sales"))));
+        }
+        int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
+        if (runs < 1 || runs > MAX_RUNS) {
+            throw new ScenarioException(location + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
+        }
+        String leader = node.path("leader").asText("");
+        return new Test(
+                number,
+                parseText(location, node, "name"),
+                node.has("hint") ? parseText(location, node, "hint") : new Text("", ""),
+                node.path("points").asInt(1),
+                List.copyOf(scenarios),
+                parseSettings(node),
+                runs,
+                requireOneOf(location, "ids", node.path("ids").asText("given"), "given", "random")
+                        .equals("random"),
+                node.path("draws").asBoolean(),
+                switch (requireOneOf(location, "leader", leader, "", "agreed", "highest", "lowest")) {
+                    case "agreed" -> Leader.AGREED;
+                    case "highest" -> Leader.HIGHEST;
+                    case "lowest" -> Leader.LOWEST;
+                    default -> Leader.NOT_ASKED;
+                },
+                node.path("messages").asLong(-1),
+                parseSales(location, node.path("sales")),
+                node.has("search") ? parseSearch(location, node.get("search")) : null,
+                node.path("hidden").asBoolean(),
+                List.copyOf(fixed));
+    }
+
+    private static List<ScenarioSetting> parseSettings(JsonNode node) {
+        List<ScenarioSetting> settings = new ArrayList<>();
+        node.path("set").forEach(each -> settings.add(ScenarioSetting.parse(each.asText())));
+        return List.copyOf(settings);
+    }
+
+    private static ScenarioSource scenario(LabFiles files, String file) throws IOException {
+        return new ScenarioSource(files.name() + "/" + file, files.text(file));
+    }
+
+    /** Returns the names of the scenario files of a test in a {@code lab.yaml}. */
+    public static List<String> scenarioFiles(JsonNode test) {
+        List<String> names = new ArrayList<>(seededScenarioFiles(test));
+        test.path("fixed").forEach(run -> names.add(fixedFile(run)));
+        return names;
+    }
+
+    private static String fixedFile(JsonNode run) {
+        return run.isObject() ? run.path("scenario").asText("scenario.yaml") : run.asText();
+    }
+
+    private static List<String> seededScenarioFiles(JsonNode test) {
+        List<String> names = new ArrayList<>();
+        test.path("scenario").forEach(each -> names.add(each.asText()));
+        return names.isEmpty() ? List.of(test.path("scenario").asText("scenario.yaml")) : names;
+    }
+
+    private static List<String> parseSales(String location, JsonNode node) {
+        if (!node.isMissingNode() && (!node.isArray() || node.size() > Ledger.MAX_SALES)) {
+            throw new ScenarioException(
+                    location + ": sales is a list of at most " + Ledger.MAX_SALES + " times, such as [1s, 2s to 3]");
+        }
+        List<String> sales = new ArrayList<>();
+        node.forEach(each -> sales.add(each.asText()));
+        try {
+            sales.forEach(SalesClients.Order::parse);
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(location + ": " + e.getMessage());
+        }
+        return List.copyOf(sales);
+    }
+
+    private static Search parseSearch(String location, JsonNode node) {
+        long states = node.path("states").asLong();
+        if (states < 1 || states > MAX_STATES) {
+            throw new ScenarioException(location + ": a search has from 1 to " + MAX_STATES
+                    + " states, such as { states: 20000, timers: 2 }");
+        }
+        List<String> bounds = new ArrayList<>();
+        node.fieldNames().forEachRemaining(key -> {
+            if (!key.equals("states")) {
+                bounds.add(key + "=" + node.get(key).asText());
+            }
+        });
+        try {
+            return new Search(states, Bounds.parse(String.join(" ", bounds)));
+        } catch (IllegalArgumentException e) {
+            throw new ScenarioException(location + ": " + e.getMessage());
+        }
+    }
+
+    /** Reads a text that is given either once for both languages, or separately for {@code en} and {@code pt}. */
+    private static Text parseText(String location, JsonNode node, String key) {
+        JsonNode text = node.path(key);
+        if (text.isTextual()) {
+            return new Text(text.asText(), text.asText());
+        } else if (text.path("en").isTextual() && text.path("pt").isTextual()) {
+            return new Text(text.get("en").asText(), text.get("pt").asText());
+        }
+        throw new ScenarioException(location + ": " + key + " is a text, or { en: ..., pt: ... }");
+    }
+
+    private static String requireOneOf(String location, String key, String value, String... allowed) {
+        if (!List.of(allowed).contains(value)) {
+            throw new ScenarioException(
+                    location + ": " + key + " is one of " + List.of(allowed) + ", not \"" + value + "\"");
+        }
+        return value;
+    }
+
+    private static void checkKeys(String location, JsonNode node, Set<String> keys) {
+        for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
+            String name = names.next();
+            if (!keys.contains(name)) {
+                throw new ScenarioException(location + ": there is no key \"" + name + "\"; there is "
+                        + keys.stream().sorted().toList());
+            }
+        }
+    }
+}

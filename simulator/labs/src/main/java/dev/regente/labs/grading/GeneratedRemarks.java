@@ -1,0 +1,87 @@
+package dev.regente.labs.grading;
+
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.text.LocalizedTexts;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Removes the remarks that an earlier grading generated from a comment in a grade sheet, and keeps what the teacher
+ * wrote. It recognizes remarks in both languages.
+ */
+public final class GeneratedRemarks {
+    private static final String VALUE = "\0";
+    /** Matches the lines below a heading: compiler errors, their indented details, and uses of forbidden APIs. */
+    private static final Pattern DETAIL =
+            Pattern.compile("[^:]*\\.java:-?\\d+: .*|\\s{2,}\\S.*|[^\\s:]+\\.[^\\s:]+(, (line|linha) \\d+)?: .*; .*");
+
+    private final Pattern sentences;
+    private final Pattern lines;
+    private final Pattern headings;
+
+    public GeneratedRemarks(Lab lab) {
+        String names = lab.tests().stream()
+                .flatMap(test -> Stream.of(test.name().en(), test.name().pt()))
+                .map(Pattern::quote)
+                .collect(Collectors.joining("|", "(?:", "|[^\\n.:]+)"));
+        sentences = compileAlternatives(List.of(
+                pattern("lost", "\\d+", names, "\\d+"),
+                pattern("lost-hidden", "\\d+", names, "\\d+"),
+                pattern("penalty", "\\d+")));
+        lines = compileAlternatives(List.of(
+                pattern("no-kernel", "\\S+"),
+                pattern("not-loaded", ".*"),
+                pattern("no-constructor", "\\S+"),
+                pattern("no-class", "\\S+") + " \\(.*\\)",
+                pattern("reserved", "[^:]+", "\\S+")));
+        headings = compileAlternatives(List.of(pattern("not-compiled"), pattern("forbidden")));
+    }
+
+    private static Pattern compileAlternatives(List<String> patterns) {
+        return Pattern.compile("(?:" + String.join("|", patterns) + ")\\s*");
+    }
+
+    /**
+     * Returns a regular expression for a message in both languages, with the given expressions in place of its
+     * arguments.
+     */
+    private static String pattern(String sentence, String... values) {
+        List<String> both = new ArrayList<>();
+        for (boolean portuguese : new boolean[] {false, true}) {
+            Object[] places = new Object[values.length];
+            for (int i = 0; i < values.length; i++) {
+                places[i] = VALUE + i + VALUE;
+            }
+            String pattern = Pattern.quote(new LocalizedTexts(portuguese).format(sentence, places));
+            for (int i = 0; i < values.length; i++) {
+                pattern = pattern.replace(VALUE + i + VALUE, "\\E" + values[i] + "\\Q");
+            }
+            both.add(pattern);
+        }
+        return "(?:" + String.join("|", both) + ")";
+    }
+
+    /** Returns the teacher's part of a comment. */
+    public String removeFrom(String comment) {
+        List<String> kept = new ArrayList<>();
+        boolean details = false;
+        for (String line : comment.split("\n", -1)) {
+            String text = line.stripTrailing();
+            boolean heading = headings.matcher(text).matches();
+            details = heading || (details && DETAIL.matcher(text).matches());
+            if (details || lines.matcher(text).matches()) {
+                continue;
+            }
+            String left = sentences.matcher(line).replaceAll("");
+            if (left.equals(line)) {
+                kept.add(line);
+            } else if (!left.isBlank()) {
+                kept.add(left.stripTrailing());
+            }
+        }
+        return String.join("\n", kept);
+    }
+}

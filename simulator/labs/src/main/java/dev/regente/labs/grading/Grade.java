@@ -1,0 +1,67 @@
+package dev.regente.labs.grading;
+
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * The grade of a submission.
+ *
+ * @param verdicts the result of each test that finished; empty if no test could run
+ * @param problem why not all tests could run, such as compiler errors; else null
+ * @param graded false if grading did not finish or the teacher must review the files; such a submission has no grade,
+ *     rather than zero points
+ * @param warnings remarks for the student that do not affect the points
+ */
+public record Grade(
+        Submission submission, List<Judge.Verdict> verdicts, String problem, boolean graded, List<String> warnings) {
+
+    public static Grade ungraded(Submission submission, List<Judge.Verdict> verdicts, String problem) {
+        return new Grade(submission, List.copyOf(verdicts), problem, false, List.of());
+    }
+
+    /** Returns the points of the tests, before the penalty for lateness. */
+    public int points() {
+        return points(verdicts);
+    }
+
+    public static int points(List<Judge.Verdict> verdicts) {
+        return verdicts.stream().mapToInt(Judge.Verdict::points).sum();
+    }
+
+    /** Returns the points after the late penalty, scaled so that the lab's full points equal {@code maxGrade}. */
+    public String finalPoints(BigDecimal maxGrade, int labPoints) {
+        return BigDecimal.valueOf(points())
+                .multiply(BigDecimal.valueOf(100 - submission.penalty()))
+                .multiply(maxGrade)
+                .divide(BigDecimal.valueOf(100L * Math.max(1, labPoints)), 2, RoundingMode.HALF_UP)
+                .stripTrailingZeros()
+                .toPlainString();
+    }
+
+    /**
+     * Returns the comment for the student: why there is no grade, or where points were lost. Returns an empty string
+     * for full points.
+     */
+    public String remark(LocalizedTexts texts) {
+        if (!graded) {
+            return texts.format("not-finished", problem);
+        } else if (problem != null) {
+            return problem;
+        }
+        String lost = verdicts.stream()
+                .filter(verdict -> !verdict.passed())
+                .map(verdict -> texts.format(
+                        verdict.test().hidden() ? "lost-hidden" : "lost",
+                        verdict.test().number(),
+                        verdict.test().name().in(texts.portuguese()),
+                        verdict.test().points()))
+                .collect(Collectors.joining(" "));
+        String penalty = submission.penalty() == 0 ? "" : texts.format("penalty", submission.penalty());
+        return (lost + " " + penalty).strip();
+    }
+}

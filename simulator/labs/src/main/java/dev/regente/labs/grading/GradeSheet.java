@@ -1,0 +1,281 @@
+package dev.regente.labs.grading;
+
+import de.siegmar.fastcsv.reader.CsvReader;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import de.siegmar.fastcsv.writer.CsvWriter;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
+import java.io.IOException;
+import java.io.StringWriter;
+import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Fills in a CSV grade sheet exported from Moodle, Canvas or another learning platform.
+ *
+ * <p>Points are scaled to the sheet's maximum grade. The list of lost points is appended to the teacher's own comment,
+ * and replaces the list from an earlier grading. Rows are matched by student id, or by name if the sheet lacks the
+ * platform's ids. Unmatched rows and non-numeric grades are left unchanged.
+ */
+public final class GradeSheet {
+    private static final Pattern IDS =
+            Pattern.compile("(?iu)id|identifier|id number|identificador|número de identificação");
+    private static final Pattern NAMES = Pattern.compile(
+            "(?iu)student|(full |first |last )?name|surname|aluno|estudante|nome( completo)?|sobrenome|apelido(\\(s\\))?");
+    private static final Pattern GRADES = Pattern.compile("(?iu)grade|nota|avaliação|classificação");
+    private static final Pattern MAX_GRADE =
+            Pattern.compile("(?iu)maximum grade|(nota|avaliação|classificação) máxima");
+    private static final Pattern COMMENTS = Pattern.compile("(?iu)feedback comments|comentários d[eo] feedback");
+    /** Matches the label of the row that holds each assignment's maximum points in Canvas and Google Classroom. */
+    private static final Pattern MAX_POINTS_ROW = Pattern.compile("(?iu)points( possible)?|pontos( possíveis)?");
+    /** A number above zero. */
+    private static final Pattern SCALE = Pattern.compile("(?=.*[1-9])\\d{1,6}([.,]\\d{1,6})?");
+    /** Detects non-numeric grades, such as Canvas's EX for an excused student. */
+    private static final Pattern HAS_LETTER = Pattern.compile("\\p{L}");
+    /** How many rows are searched for the header row, because title lines may precede it. */
+    private static final int MAX_TITLE_ROWS = 20;
+
+    /**
+     * Matches Moodle's heading for the submission date in English, in Brazilian and European Portuguese, and in older
+     * versions.
+     */
+    private static final Pattern MOODLE_DATE = Pattern.compile("(?iu)(last modified|última (modificação|atualização))"
+            + " \\((submission|envio|submissão|entrega|trabalho)\\)");
+
+    private final List<List<String>> rows = new ArrayList<>();
+    private final char separator;
+    private final Instant written;
+    private final LocalizedTexts texts;
+    private final int headerIndex;
+    private final int id;
+    private final int points;
+    /** The maximum grade from {@code --out-of}, which overrides the sheet's; null if the option is absent. */
+    private final String outOf;
+
+    private GradeSheet(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
+        this.outOf = outOf;
+        this.texts = texts;
+        this.written = Files.getLastModifiedTime(file).toInstant();
+        String content = PlainText.decode(Files.readAllBytes(file));
+        this.separator = detectSeparator(content);
+        try (CsvReader<CsvRecord> reader = CsvReader.builder()
+                .fieldSeparator(separator)
+                .extraFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
+                .ofCsvRecord(content)) {
+            reader.forEach(row -> rows.add(new ArrayList<>(row.getFields())));
+        }
+        this.headerIndex = IntStream.range(0, Math.min(MAX_TITLE_ROWS, rows.size()))
+                .filter(i -> isHeader(rows.get(i)))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException(texts.format("sheet-unknown", file)));
+        studentRows().forEach(row -> {
+            while (row.size() < rows.get(headerIndex).size()) {
+                row.add("");
+            }
+        });
+        this.id = findColumn(IDS);
+        this.points = column == null
+                ? findColumn(GRADES)
+                // Platforms add the assignment's number or the column's type to the heading.
+                : findColumn(Pattern.compile("(?iu)([^:]*: ?)?" + Pattern.quote(column.strip()) + "( \\(.*)?"));
+        if (points < 0) {
+            throw new IllegalArgumentException(texts.format(
+                    "sheet-column", file, column == null ? "" : column, String.join(", ", rows.get(headerIndex))));
+        }
+        for (List<String> row : studentRows()) {
+            String maxGrade = maxGrade(row);
+            boolean isStudent = !studentId(row).isEmpty() || !name(row).isBlank();
+            if (isStudent && maxGrade != null && !SCALE.matcher(maxGrade).matches()) {
+                throw new IllegalArgumentException(texts.format("sheet-maximum", file, maxGrade));
+            }
+        }
+    }
+
+    /**
+     * Returns the maximum grade of a row as written in the sheet, or null if the sheet has none and the lab's points
+     * apply.
+     */
+    private String maxGrade(List<String> row) {
+        if (outOf != null) {
+            return outOf;
+        }
+        return findColumn(MAX_GRADE) >= 0 ? row.get(findColumn(MAX_GRADE)).strip() : maxGradeFromPointsRow();
+    }
+
+    /**
+     * Reads a sheet.
+     *
+     * @param column the name of the column for the points; null for that of Moodle
+     * @param outOf the maximum grade; null for that of the sheet
+     * @throws IllegalArgumentException if there is no such file, a column is missing, or the maximum grade is no number
+     */
+    public static GradeSheet read(Path file, String column, String outOf, LocalizedTexts texts) throws IOException {
+        if (!Files.isRegularFile(file)) {
+            throw new IllegalArgumentException(texts.format("no-file", file));
+        }
+        return new GradeSheet(file, column, outOf, texts);
+    }
+
+    /** Returns when the file was written. */
+    Instant written() {
+        return written;
+    }
+
+    /** Returns the submission times by student id, omitting rows without a readable date. */
+    Map<String, Instant> dates() {
+        Map<String, Instant> dates = new HashMap<>(); // looked up, never iterated
+        int column = findColumn(MOODLE_DATE);
+        for (List<String> row : studentRows()) {
+            Instant date = column < 0 ? null : SheetDate.read(row.get(column));
+            if (date != null) {
+                dates.put(studentId(row), date);
+            }
+        }
+        return dates;
+    }
+
+    private List<List<String>> studentRows() {
+        return rows.subList(headerIndex + 1, rows.size());
+    }
+
+    private String studentId(List<String> row) {
+        return id < 0 ? "" : row.get(id).replaceAll("\\D", "");
+    }
+
+    private String name(List<String> row) {
+        return findColumns(NAMES).mapToObj(row::get).collect(Collectors.joining(" "));
+    }
+
+    /** Returns the parts of a name in alphabetical order, because some sheets put the last name first. */
+    private static String normalizeName(String name) {
+        return Stream.of(PlainText.normalize(name).split("[^\\p{L}\\p{N}]+"))
+                .sorted()
+                .collect(Collectors.joining(" "));
+    }
+
+    /**
+     * Writes a copy with the grades.
+     *
+     * @return the names of the students who have no row, or more than one
+     */
+    public List<String> fill(Path to, Lab lab, List<Grade> grades) throws IOException {
+        int comment = findColumn(COMMENTS);
+        GeneratedRemarks own = new GeneratedRemarks(lab);
+        Set<String> ids = studentRows().stream().map(this::studentId).collect(Collectors.toSet()); // never iterated
+        boolean numbered = grades.stream()
+                .anyMatch(grade -> ids.contains(grade.submission().id()));
+        Map<String, List<List<String>>> byStudent = studentRows().stream()
+                .collect(Collectors.groupingBy(
+                        row -> numbered ? studentId(row) : normalizeName(name(row)))); // never iterated
+        List<String> missing = new ArrayList<>();
+        for (Grade grade : grades) {
+            Submission student = grade.submission();
+            List<List<String>> found =
+                    byStudent.getOrDefault(numbered ? student.id() : normalizeName(student.name()), List.of());
+            if (found.size() != 1) {
+                missing.add(student.name());
+            } else if (grade.graded()
+                    && !HAS_LETTER.matcher(found.get(0).get(points)).find()) {
+                List<String> row = found.get(0);
+                row.set(points, formatPoints(grade, lab, maxGrade(row)));
+                if (comment >= 0) {
+                    row.set(comment, appendRemark(own.removeFrom(row.get(comment)), grade.remark(texts)));
+                }
+            }
+        }
+        write(to, rows, separator);
+        return missing;
+    }
+
+    /**
+     * Formats the points scaled to {@code maxGrade}, using its decimal separator. Does not scale if {@code maxGrade} is
+     * null.
+     */
+    private static String formatPoints(Grade grade, Lab lab, String maxGrade) {
+        BigDecimal scale =
+                maxGrade == null ? BigDecimal.valueOf(lab.points()) : new BigDecimal(maxGrade.replace(',', '.'));
+        String points = grade.finalPoints(scale, lab.points());
+        return maxGrade != null && maxGrade.contains(",") ? points.replace('.', ',') : points;
+    }
+
+    /** Appends the remark to the teacher's comment. */
+    private static String appendRemark(String teachers, String remark) {
+        return teachers.isBlank() ? remark : remark.isEmpty() ? teachers : teachers + "\n" + remark;
+    }
+
+    /** Returns the maximum grade from the "Points possible" row, or null if there is none. */
+    private String maxGradeFromPointsRow() {
+        return studentRows().stream()
+                .filter(row -> row.subList(0, points).stream()
+                        .anyMatch(cell -> MAX_POINTS_ROW.matcher(cell.strip()).matches()))
+                .map(row -> row.get(points).strip())
+                .filter(maxGrade -> !maxGrade.isEmpty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Returns the index of the first column with such a name; -1 if there is none. */
+    private int findColumn(Pattern name) {
+        return findColumns(name).findFirst().orElse(-1);
+    }
+
+    private IntStream findColumns(Pattern name) {
+        List<String> names = rows.get(headerIndex);
+        return IntStream.range(0, names.size())
+                .filter(i -> name.matcher(names.get(i).strip()).matches());
+    }
+
+    /** Returns whether this is the header row. */
+    private static boolean isHeader(List<String> row) {
+        return row.size() > 1
+                && row.stream()
+                        .map(String::strip)
+                        .anyMatch(cell -> IDS.matcher(cell).matches()
+                                || NAMES.matcher(cell).matches());
+    }
+
+    /**
+     * Detects the field separator by finding the one that splits an early line into a header row. Defaults to a comma.
+     */
+    private static char detectSeparator(String text) {
+        for (String line : text.lines().limit(MAX_TITLE_ROWS).toList()) {
+            for (String separator : List.of(",", ";", "\t")) {
+                if (isHeader(List.of(line.replace("\"", "").split(separator, -1)))) {
+                    return separator.charAt(0);
+                }
+            }
+        }
+        return ',';
+    }
+
+    /** Quotes text that a spreadsheet would take for a formula. */
+    static String escapeFormula(String text) {
+        return text.matches("(?s)[=+\\-@\\t\\r].*") ? "'" + text : text;
+    }
+
+    /** Writes a table with a byte order mark, without which Excel does not read UTF-8. */
+    static void write(Path file, List<List<String>> rows, char separator) throws IOException {
+        StringWriter text = new StringWriter();
+        text.write('\uFEFF');
+        try (CsvWriter writer = CsvWriter.builder().fieldSeparator(separator).build(text)) {
+            rows.forEach(writer::writeRecord);
+        }
+        ResultCache.replaceFile(file, text.toString().getBytes(StandardCharsets.UTF_8));
+    }
+}

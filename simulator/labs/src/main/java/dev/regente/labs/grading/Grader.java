@@ -1,0 +1,199 @@
+package dev.regente.labs.grading;
+
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.UnfinishedRunException;
+import dev.regente.labs.process.CompilerProcess;
+import dev.regente.labs.process.KernelProcess;
+import dev.regente.labs.process.PythonKernelFactory;
+import dev.regente.labs.process.Sandbox;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.PythonProgram;
+import dev.regente.labs.source.SourceFile;
+import dev.regente.labs.source.SourceSelection;
+import dev.regente.labs.source.Sources;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.process.Python;
+import dev.regente.sim.scenario.ScenarioException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.crypto.Mac;
+import javax.crypto.spec.SecretKeySpec;
+
+/** Grades submissions, each in its own process. Thread-safe. */
+public final class Grader implements AutoCloseable {
+    private static final String MAC = "HmacSHA256";
+    /** The seed of {@code lab test}. */
+    private static final long PUBLIC_SEED = 1;
+
+    private final Lab lab;
+    private final List<? extends SourceFile> starters;
+    private final long secretSeed;
+    private final Sandbox sandbox;
+    private final long maxSeconds;
+    private final LocalizedTexts texts;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final BlockingQueue<CompilerProcess> compilers = new LinkedBlockingQueue<>();
+    private volatile boolean trustsPython;
+    private Python interpreter;
+
+    /**
+     * Creates a grader.
+     *
+     * @param starters the starter files that students were given
+     * @param secret determines the seeds of the hidden tests; if empty, they use the same seeds as the visible tests
+     * @param maxSeconds the time after which a hanging submission is killed and left ungraded
+     */
+    public Grader(
+            Lab lab,
+            List<? extends SourceFile> starters,
+            byte[] secret,
+            Sandbox sandbox,
+            long maxSeconds,
+            LocalizedTexts texts) {
+        this.lab = lab;
+        this.starters = starters;
+        this.secretSeed = deriveSeed(secret);
+        this.sandbox = sandbox;
+        this.maxSeconds = maxSeconds;
+        this.texts = texts;
+    }
+
+    /** Sets whether Python submissions may run on a system that has no sandbox. */
+    public void trustPython(boolean trusts) {
+        trustsPython = trusts;
+    }
+
+    /** Returns a seed that nobody can predict without the secret. It is the same for all students. */
+    private static long deriveSeed(byte[] secret) {
+        if (secret.length == 0) {
+            return PUBLIC_SEED;
+        }
+        try {
+            Mac mac = Mac.getInstance(MAC);
+            mac.init(new SecretKeySpec(secret, MAC));
+            byte[] hash = mac.doFinal("hidden tests".getBytes(StandardCharsets.UTF_8));
+            return 1 + (java.nio.ByteBuffer.wrap(hash).getInt() & 0x3fffffffL);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /** Compiles and tests a submission. */
+    public Grade grade(Submission submission, Sources sources) {
+        try {
+            PythonProgram python = PythonProgram.find(sources, lab.kernel(), starters, texts);
+            if (python != null) {
+                return test(submission, python);
+            } else if (sources.files().isEmpty() && !sources.others().isEmpty()) {
+                return Grade.ungraded(
+                        submission, List.of(), texts.format("not-java", String.join(", ", firstTen(sources.others()))));
+            }
+            return test(submission, compile(SourceSelection.of(sources.files(), lab.kernel(), starters, texts)));
+        } catch (UnusableSubmissionException e) {
+            return new Grade(submission, List.of(), e.getMessage(), !e.needsReview(), List.of());
+        } catch (UnfinishedRunException e) {
+            return Grade.ungraded(submission, List.of(), texts.translate(e.getMessage()));
+        }
+    }
+
+    private static List<String> firstTen(List<String> names) {
+        return names.subList(0, Math.min(10, names.size()));
+    }
+
+    private Program compile(List<JavaSource> files) throws UnusableSubmissionException {
+        CompilerProcess idle = compilers.poll();
+        CompilerProcess compiler = idle == null ? new CompilerProcess(sandbox, timer, maxSeconds) : idle;
+        try {
+            return compiler.compile(files, lab.kernel(), texts);
+        } finally {
+            compilers.add(compiler);
+        }
+    }
+
+    private Grade test(Submission submission, Program program) {
+        try (KernelProcess process = new KernelProcess(program, sandbox, timer, maxSeconds)) {
+            return test(submission, lab, process, program.warnings());
+        }
+    }
+
+    /**
+     * Tests a Python submission. Python code cannot be checked reliably before it runs, so the sandbox is required
+     * unless the teacher has opted out.
+     */
+    private Grade test(Submission submission, PythonProgram program) throws UnusableSubmissionException {
+        if (!sandbox.isolates() && !trustsPython) {
+            throw UnusableSubmissionException.forReview(
+                    texts.format("python-needs-sandbox", sandbox.explainUnavailable(texts)));
+        }
+        try (PythonKernelFactory kernels = PythonKernelFactory.sandboxed(program, interpreter(), sandbox)) {
+            Future<?> limit = timer.schedule(kernels::killAfterTimeout, maxSeconds, TimeUnit.SECONDS);
+            try {
+                kernels.load(texts);
+                return test(submission, lab.withPythonHints(), kernels, List.of());
+            } finally {
+                limit.cancel(false);
+            }
+        } catch (ScenarioException | IOException e) {
+            throw UnusableSubmissionException.forReview(texts.translate(e.getMessage()));
+        }
+    }
+
+    private synchronized Python interpreter() {
+        if (interpreter == null) {
+            interpreter = Python.find();
+        }
+        return interpreter;
+    }
+
+    private Grade test(Submission submission, Lab testedLab, KernelFactory kernels, List<String> compileWarnings) {
+        Set<String> warnings = new LinkedHashSet<>(compileWarnings);
+        List<Judge.Verdict> verdicts = new ArrayList<>();
+        try {
+            Judge judge = new Judge(testedLab, kernels);
+            for (Lab.Test test : testedLab.tests()) {
+                verdicts.add(judgeWithRetry(judge, test));
+                if (!test.hidden()) { // warnings from hidden tests could reveal what they do
+                    warnings.addAll(kernels.warnings(texts));
+                }
+            }
+            return new Grade(submission, List.copyOf(verdicts), null, true, List.copyOf(warnings));
+        } catch (UnfinishedRunException e) {
+            return Grade.ungraded(submission, verdicts, texts.translate(e.getMessage()));
+        }
+    }
+
+    /** Runs a test, and retries it once if the process died, for example because the system ran out of memory. */
+    private Judge.Verdict judgeWithRetry(Judge judge, Lab.Test test) {
+        long seed = test.hidden() ? secretSeed : PUBLIC_SEED;
+        try {
+            return judge.judge(test, seed);
+        } catch (UnfinishedRunException e) {
+            if (e.isTimeout()) {
+                throw e;
+            }
+            return judge.judge(test, seed);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        compilers.forEach(CompilerProcess::close);
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,84 @@
+package dev.regente.labs.grading;
+
+import dev.regente.labs.submission.Submission;
+import dev.regente.labs.text.LocalizedTexts;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Determines when each submission was handed in. It uses the date from the platform's export or the grade sheet, and
+ * otherwise the time of the newest file. File times are ignored if they appear to be the time of the download; the
+ * submission time is then unknown.
+ */
+public final class SubmissionTimes {
+    /** Files whose times lie within this window are assumed to come from one download. */
+    private static final Duration DOWNLOAD_WINDOW = Duration.ofMinutes(5);
+
+    private final Map<String, Instant> times = new HashMap<>(); // looked up, never iterated
+    private final int submissionCount;
+    private int undatedCount;
+    private boolean hasDownloadTimes;
+
+    private SubmissionTimes(int submissionCount) {
+        this.submissionCount = submissionCount;
+    }
+
+    /**
+     * Chooses the times.
+     *
+     * @param sheet null if there is none
+     * @param exported the times in the platform's export, by id
+     */
+    public static SubmissionTimes of(List<Submission> submissions, GradeSheet sheet, Map<String, Instant> exported)
+            throws IOException {
+        Map<String, Instant> dates = new HashMap<>(sheet == null ? Map.of() : sheet.dates());
+        dates.putAll(exported);
+        SubmissionTimes chosen = new SubmissionTimes(submissions.size());
+        Map<String, Instant> written = new HashMap<>();
+        for (Submission each : submissions) {
+            written.put(each.id(), each.lastModified());
+        }
+        chosen.hasDownloadTimes =
+                looksLikeDownloadTimes(written.values().stream().sorted().toList(), sheet);
+        for (Submission each : submissions) {
+            Instant date = dates.get(each.id());
+            chosen.undatedCount += date == null ? 1 : 0;
+            chosen.times.put(each.id(), date != null ? date : chosen.hasDownloadTimes ? null : written.get(each.id()));
+        }
+        return chosen;
+    }
+
+    /**
+     * Returns whether the file times appear to be download times: nearly all are close together, or later than the
+     * grade sheet that lists the submissions.
+     */
+    private static boolean looksLikeDownloadTimes(List<Instant> sorted, GradeSheet sheet) {
+        int threshold = sorted.size() - sorted.size() / 5;
+        if (sheet != null
+                && sorted.stream().filter(time -> time.isAfter(sheet.written())).count() >= threshold) {
+            return true;
+        }
+        for (int i = 0; threshold > 1 && i + threshold <= sorted.size(); i++) {
+            if (!sorted.get(i + threshold - 1).isAfter(sorted.get(i).plus(DOWNLOAD_WINDOW))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns when it was handed in; null if that is not known. */
+    public Instant of(Submission submission) {
+        return times.get(submission.id());
+    }
+
+    /** Returns a warning for the teacher if some submissions have no recorded date, or null if all have one. */
+    public String warning(LocalizedTexts texts) {
+        return undatedCount == 0
+                ? null
+                : texts.format(hasDownloadTimes ? "times-unknown" : "times-of-files", undatedCount, submissionCount);
+    }
+}

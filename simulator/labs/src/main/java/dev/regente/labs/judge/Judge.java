@@ -1,0 +1,250 @@
+package dev.regente.labs.judge;
+
+import dev.regente.election.kernel.NodeId;
+import dev.regente.labs.check.FollowedLeaderCheck;
+import dev.regente.labs.check.SalesClients;
+import dev.regente.labs.check.SuccessorCheck;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.algorithm.PaperAlgorithm;
+import dev.regente.sim.algorithm.SimulatedAlgorithm;
+import dev.regente.sim.core.Checker;
+import dev.regente.sim.core.Choices;
+import dev.regente.sim.core.Trace;
+import dev.regente.sim.core.Traffic;
+import dev.regente.sim.core.World;
+import dev.regente.sim.election.AlgorithmRun;
+import dev.regente.sim.property.LeaderView;
+import dev.regente.sim.run.ScenarioRun;
+import dev.regente.sim.run.SystemRun;
+import dev.regente.sim.run.SystemRun.Purpose;
+import dev.regente.sim.run.SystemUnderTest;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.scenario.ScenarioSetting;
+import dev.regente.sim.stats.RunReport;
+import dev.regente.sim.view.ViewFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Runs a student's kernel through the tests of a lab. Results depend only on virtual time and counted events. */
+public record Judge(Lab lab, KernelFactory kernels) {
+    private static final int HIGHEST_ID = 99;
+    /**
+     * The event limit of a run. It is far above what any lab needs, and stops solutions that answer every message with
+     * another one.
+     */
+    private static final long MAX_EVENTS = 100_000;
+
+    /**
+     * The result of a test.
+     *
+     * @param runs the number of passed runs
+     * @param seed the seed of the first failed run
+     * @param reason why that run failed, in one line; null if all runs passed
+     */
+    public record Verdict(Lab.Test test, int runs, long seed, String reason) {
+        public boolean passed() {
+            return reason == null;
+        }
+
+        public int points() {
+            return passed() ? test.points() : 0;
+        }
+
+        /**
+         * Returns the hint for a failed test. There is none after an exception or an endless loop, because the reason
+         * already names the line and a hint about the algorithm would mislead. Sending a message to oneself counts as a
+         * mistake in the algorithm, so it keeps the hint.
+         */
+        public String hint(LocalizedTexts texts) {
+            boolean toItself = reason.contains("a message to self") || reason.contains("a message to itself");
+            boolean stopped = reason.startsWith("kernel-threw ") || reason.contains(" did not return within ");
+            return stopped && !toItself ? "" : test.hint().in(texts.portuguese());
+        }
+    }
+
+    /** Runs a test, until the first run that fails. */
+    public Verdict judge(Lab.Test test, long firstSeed) {
+        long[] seeds = test.seeds(firstSeed);
+        for (int run = 0; run < seeds.length; run++) {
+            Lab.Test variant = test.forSeed(seeds[run]);
+            String reason;
+            try {
+                reason = variant.search() == null
+                        ? run(variant, seeds[run], List.of()).reason()
+                        : search(variant, seeds[run]).reason();
+            } catch (UnfinishedRunException e) {
+                if (!e.isCpuLimitExceeded()) {
+                    throw e;
+                }
+                reason = e.getMessage();
+            }
+            if (reason != null) {
+                return new Verdict(test, run, seeds[run], reason);
+            }
+        }
+        return new Verdict(test, seeds.length, 0, null);
+    }
+
+    /** Repeats one run, and writes its trace and a page that shows it. */
+    public String replay(Lab.Test definition, long seed, Consumer<String> trace, Path page) throws IOException {
+        Lab.Test test = definition.forSeed(seed);
+        if (test.search() != null) {
+            Files.deleteIfExists(page);
+            SearchOutcome searched = search(test, seed);
+            searched.search().showCounterexample(test.name().en(), trace, page);
+            return searched.reason();
+        }
+        try (ViewFiles files = new ViewFiles(scenario(test, seed), page, null)) {
+            List<Checker> watchers = new ArrayList<>(files.watchers());
+            watchers.add(new Trace(trace));
+            Run run = run(test, seed, watchers);
+            files.end(run.outcome());
+            return run.reason();
+        }
+    }
+
+    /**
+     * Simulates a run without evaluating it. The student's JVM does this so that the grader can replay the reported
+     * effects.
+     */
+    public void simulate(Lab.Test test, long seed) {
+        run(test, seed, List.of());
+    }
+
+    /** The outcome of a run, with the reason why it failed, or null if it passed. */
+    private record Run(ScenarioRun.Outcome outcome, String reason) {}
+
+    private record SearchOutcome(SalesSearch search, String reason) {}
+
+    private SearchOutcome search(Lab.Test test, long seed) {
+        kernels.begin(lab, test, seed);
+        SalesSearch search = new SalesSearch(kernels, scenario(test, seed), test.search());
+        String reason = search.run();
+        kernels.end();
+        return new SearchOutcome(search, reason);
+    }
+
+    private Run run(Lab.Test test, long seed, List<Checker> watchers) {
+        kernels.begin(lab, test, seed);
+        StudentSystem system = new StudentSystem(new SalesClients(test.sales()));
+        Scenario scenario = scenario(test, seed);
+        List<Checker> all = new ArrayList<>(watchers);
+        all.add(new FollowedLeaderCheck(lab.follows(), scenario.cluster()));
+        all.addAll(List.of(system.successorCheck, system.clients));
+        ScenarioRun.Outcome outcome = new ScenarioRun(system, scenario).run(Choices.seeded(seed), all, MAX_EVENTS);
+        kernels.end();
+        String reason = findFailure(test, outcome, system.world);
+        return new Run(outcome, reason == null ? system.clients.findMissingSale() : reason);
+    }
+
+    private Scenario scenario(Lab.Test test, long seed) {
+        List<ScenarioSetting> settings = new ArrayList<>();
+        test.settings().forEach(each -> settings.add(pickAlternative(each, seed)));
+        settings.add(new ScenarioSetting("cluster.algorithm", "class:" + lab.kernel()));
+        Scenario scenario = test.scenario(seed).scenario(settings);
+        if (test.randomIds()) {
+            settings.add(new ScenarioSetting(
+                    "cluster.ids",
+                    randomIds(scenario.cluster().ids().size(), seed).toString()));
+            scenario = test.scenario(seed).scenario(settings);
+        }
+        return scenario.withSeed(seed);
+    }
+
+    /**
+     * Picks one alternative of a setting such as {@code nodes=1|3}. Consecutive seeds cycle through the alternatives.
+     */
+    private static ScenarioSetting pickAlternative(ScenarioSetting setting, long seed) {
+        String[] values = setting.value().split("\\|");
+        return new ScenarioSetting(setting.key(), values[(int) Math.floorMod(seed - 1, (long) values.length)]);
+    }
+
+    /** Returns distinct random ids in random order. */
+    private static List<Integer> randomIds(int count, long seed) {
+        Random random = new Random(seed);
+        return Stream.generate(() -> 1 + random.nextInt(Math.max(HIGHEST_ID, 2 * count)))
+                .distinct()
+                .limit(count)
+                .toList();
+    }
+
+    /** Returns why a run failed; null if it passed. */
+    private static String findFailure(Lab.Test test, ScenarioRun.Outcome outcome, World world) {
+        if (!outcome.held()) {
+            return outcome.firstFailure();
+        }
+        Object leader = outcome.report().get("finalLeader");
+        if (test.leader() != Lab.Leader.NOT_ASKED && leader == null) {
+            return "leader: the running nodes do not agree on one";
+        }
+        IntSummaryStatistics running = world.nodes().stream()
+                .filter(world::isUp)
+                .mapToInt(NodeId::number)
+                .summaryStatistics();
+        if (test.leader() == Lab.Leader.HIGHEST && !leader.equals(running.getMax())) {
+            return "leader: node " + leader + " leads, and node " + running.getMax() + " is the highest that runs";
+        }
+        if (test.leader() == Lab.Leader.LOWEST && !leader.equals(running.getMin())) {
+            return "leader: node " + leader + " leads, and node " + running.getMin() + " is the lowest that runs";
+        }
+        long sent = RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
+        if (test.messages() >= 0 && sent > test.messages()) {
+            return "messages: " + sent + " were sent, and " + test.messages() + " are enough";
+        }
+        // These labels mark the random draws of a timer with a range and of host.choose.
+        if (test.draws()
+                && outcome.choices().recording().labels().stream()
+                        .noneMatch(label -> label.matches("node/\\d+/(timer|" + LeaderView.PART + "/.*)"))) {
+            return "no node waits for a random time: give a timer a range, or call choose";
+        }
+        return null;
+    }
+
+    /** An election system with the student's kernels. */
+    private final class StudentSystem implements SystemUnderTest {
+        private final SuccessorCheck successorCheck = new SuccessorCheck();
+        private final SimulatedAlgorithm algorithm = new PaperAlgorithm(
+                "class:" + lab.kernel(),
+                lab.title().en(),
+                // This check applies only to kernels with terms; the others always report term 0.
+                Map.of("one-leader-per-term", Set.of()),
+                false,
+                true,
+                setting -> kernels.kernel(lab.successorOnly() ? successorCheck.restrict(setting) : setting));
+
+        private final SalesClients clients;
+        private World world;
+
+        StudentSystem(SalesClients clients) {
+            this.clients = clients;
+        }
+
+        @Override
+        public String name() {
+            return "election";
+        }
+
+        @Override
+        public String description() {
+            return algorithm.description();
+        }
+
+        @Override
+        public SystemRun open(Scenario scenario) {
+            return new AlgorithmRun(algorithm, scenario, (simulation, view) -> {
+                world = simulation;
+                clients.schedule(simulation, view);
+            });
+        }
+    }
+}

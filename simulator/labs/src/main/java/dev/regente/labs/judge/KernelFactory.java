@@ -1,0 +1,29 @@
+package dev.regente.labs.judge;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.util.List;
+
+/** Creates the student's kernels, one for each start of a node, in this JVM or in a separate one. */
+@FunctionalInterface
+public interface KernelFactory {
+    /** Creates a kernel for a node with this setting. */
+    Kernel<?> kernel(Setting setting);
+
+    /** Called when a run begins; discards the state of earlier runs. */
+    default void begin(Lab lab, Lab.Test test, long seed) {}
+
+    /**
+     * Called when a run has ended.
+     *
+     * @throws UnfinishedRunException if the kernels ran in a process that ended too early
+     */
+    default void end() {}
+
+    /** Returns warnings for the student from the runs so far. They do not fail any test. */
+    default List<String> warnings(LocalizedTexts texts) {
+        return List.of();
+    }
+}

@@ -1,0 +1,211 @@
+package dev.regente.labs.judge;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.labs.check.Ledger;
+import dev.regente.labs.definition.Lab;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.explore.Bound;
+import dev.regente.sim.explore.Bounds;
+import dev.regente.sim.explore.Network;
+import dev.regente.sim.explore.kernel.Counterexample;
+import dev.regente.sim.explore.kernel.ExploredCluster;
+import dev.regente.sim.explore.kernel.KernelModel;
+import dev.regente.sim.explore.kernel.NodeState;
+import dev.regente.sim.explore.kernel.StateChecks;
+import dev.regente.sim.explore.kernel.Step;
+import dev.regente.sim.explore.kernel.SystemState;
+import dev.regente.sim.explore.search.Action;
+import dev.regente.sim.explore.search.BreadthFirst;
+import dev.regente.sim.explore.search.BrokenProperty;
+import dev.regente.sim.explore.search.Finding;
+import dev.regente.sim.explore.search.Limits;
+import dev.regente.sim.explore.search.Model;
+import dev.regente.sim.explore.search.SearchResult;
+import dev.regente.sim.scenario.Scenario;
+import dev.regente.sim.view.ExploredTrace;
+import dev.regente.sim.view.ViewFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/**
+ * Tests a replicated log by exploring all event orders breadth-first, up to a number of states. The search starts after
+ * the first node has been elected. Links are FIFO, so that the search order does not depend on message hashes, which
+ * differ between languages and processes. An instance can be run only once.
+ */
+final class SalesSearch {
+    private static final int MAX_ELECTION_STEPS = 200;
+
+    private final KernelFactory kernels;
+    private final Scenario.Cluster cluster;
+    private final Lab.Search search;
+    private final List<String> sold;
+    private KernelModel model;
+    private Finding<SystemState> found;
+    private volatile boolean recorded;
+
+    SalesSearch(KernelFactory kernels, Scenario scenario, Lab.Search search) {
+        this.kernels = kernels;
+        this.cluster = scenario.cluster();
+        this.search = search;
+        this.sold = IntStream.rangeClosed(1, search.bounds().get(Bound.VALUES))
+                .mapToObj(Ledger::id)
+                .toList();
+    }
+
+    /** Searches, and returns why the test failed; null if it passed. */
+    String run() {
+        Bounds bounds = search.bounds().with(Bound.ASKS, -1);
+        int timers = bounds.get(Bound.TIMERS);
+        try {
+            model = new KernelModel(
+                    new Nodes(), bounds.with(Bound.TIMERS, timers < 0 ? timers : timers + 1), Network.FIFO, 1);
+            Limits limits = new Limits(Integer.MAX_VALUE, search.states(), Long.MAX_VALUE, Long.MAX_VALUE, 1);
+            SearchResult<SystemState> result =
+                    new BreadthFirst<>(model, limits, false, progress -> {}).run(List.of(afterElection()));
+            if (!result.findings().isEmpty()) {
+                found = result.findings().get(0);
+                return "after " + found.steps().size() + " steps of the search: "
+                        + found.violation().detail();
+            } else if (result.stopped().equals("memory ran out")) {
+                throw new OutOfMemoryError(
+                        "in the search of a test"); // a verdict must not depend on the machine's memory
+            }
+        } catch (StudentException
+                | IllegalArgumentException e) { // thrown by a constructor, save(), restore() or startup
+            return "the search cannot go on: " + e.getMessage();
+        }
+        return recorded ? null : "no node records a sale in any state of the search";
+    }
+
+    /** Prints the steps that {@link #run} has found, and writes a page that shows them. Does nothing if there are none. */
+    void showCounterexample(String name, Consumer<String> trace, Path page) throws IOException {
+        if (found != null) {
+            found.words(model).forEach(trace);
+            ViewFiles.write(ExploredTrace.of(name, Counterexample.of(model, found)), page, null);
+        }
+    }
+
+    /** The cluster of the student's kernels. Any node may receive any sale at any time, even repeatedly. */
+    private final class Nodes implements ExploredCluster {
+        private final StateChecks checks = new Checks();
+
+        @Override
+        public List<NodeId> nodes() {
+            return cluster.ids();
+        }
+
+        @Override
+        public Kernel<?> kernel(NodeId node, boolean restarted) {
+            return kernels.kernel(new Setting(
+                    node,
+                    nodes(),
+                    nodes().indexOf(node),
+                    true,
+                    restarted,
+                    null,
+                    cluster.timeoutNanos(),
+                    cluster.heartbeatNanos(),
+                    cluster.settings()));
+        }
+
+        @Override
+        public StateChecks checks() {
+            return checks;
+        }
+
+        @Override
+        public boolean reportsLinks() {
+            return false;
+        }
+
+        @Override
+        public List<Asking> asks(Object application, int node, NodeState state) {
+            return sold.stream()
+                    .map(id -> new Asking(new Sale(id), application))
+                    .toList();
+        }
+    }
+
+    /**
+     * Checks the rules of {@link Ledger} at each step. The ledger is the memory that the search keeps for these checks.
+     */
+    private final class Checks implements StateChecks {
+        @Override
+        public Object begin() {
+            return Ledger.EMPTY;
+        }
+
+        @Override
+        public boolean concerns(Step step) {
+            return step.kind() == Step.Kind.CRASH || !step.notices().isEmpty();
+        }
+
+        @Override
+        public Object after(Object memory, Step step, Consumer<BrokenProperty> broken) {
+            Ledger ledger = step.kind() == Step.Kind.CRASH ? ((Ledger) memory).without(step.node()) : (Ledger) memory;
+            for (Notice notice : step.notices()) {
+                if (notice instanceof Sale.Recorded sale) {
+                    recorded = true;
+                    String wrong = ledger.findViolation(step.node(), sale.id(), sold);
+                    if (wrong != null) {
+                        broken.accept(new BrokenProperty(
+                                Ledger.PROPERTY, "node " + step.node().number() + " " + wrong));
+                        return ledger;
+                    }
+                    ledger = ledger.with(step.node(), sale.id());
+                }
+            }
+            return ledger;
+        }
+
+        @Override
+        public Object fact(NodeState node, Kernel<?> kernel) {
+            return sold.stream()
+                    .filter(sale -> Ledger.isOnDisk(sale, node.durable()))
+                    .toList();
+        }
+
+        @Override
+        public List<BrokenProperty> judge(Object memory, List<Object> facts) {
+            for (String sale : ((Ledger) memory).order()) {
+                long disks = facts.stream()
+                        .filter(onDisk -> ((List<?>) onDisk).contains(sale))
+                        .count();
+                String risk = Ledger.findDurabilityViolation(sale, disks, facts.size());
+                if (risk != null) {
+                    return List.of(new BrokenProperty(Ledger.PROPERTY, risk));
+                }
+            }
+            return List.of();
+        }
+    }
+
+    /**
+     * Returns the state after the first node's timer has fired and all resulting messages and writes have completed.
+     */
+    private SystemState afterElection() {
+        SystemState state = model.initial().get(0);
+        List<Step.Kind> kinds = List.of(Step.Kind.TIMER);
+        for (int steps = 0; steps < MAX_ELECTION_STEPS; steps++) {
+            List<Step.Kind> wanted = kinds;
+            Action next = model.actions(state).stream()
+                    .filter(action -> wanted.contains((Step.Kind) action.kind()))
+                    .findFirst()
+                    .orElse(null);
+            Model.Outcome<SystemState> outcome =
+                    next == null ? null : model.take(state, next).get(0);
+            if (outcome == null || outcome.violation() != null) {
+                break;
+            }
+            state = outcome.state();
+            kinds = List.of(Step.Kind.DELIVER, Step.Kind.DURABLE);
+        }
+        return state;
+    }
+}

@@ -1,0 +1,116 @@
+package dev.regente.labs.node;
+
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Notice;
+import dev.regente.election.protocol.ElectionNotice;
+import dev.regente.election.recording.MessageLabel;
+import dev.regente.election.runtime.KernelSetup;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.algorithm.paper.CountedMessage;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.core.Trace;
+import java.io.PrintWriter;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+
+/**
+ * Prints the events of a real lab node, such as who leads. The node's threads only enqueue lines, so a slow terminal
+ * cannot block the node.
+ */
+public final class NodeEventPrinter implements KernelSetup.Listener {
+    private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.SSS");
+    private static final int MAX_LINES = 10_000;
+
+    private record Line(String text, boolean last) {}
+
+    private final BlockingQueue<Line> lines = new LinkedBlockingQueue<>();
+    private final NodeId self;
+    private final LocalizedTexts texts;
+
+    public NodeEventPrinter(NodeId self, LocalizedTexts texts) {
+        this.self = self;
+        this.texts = texts;
+    }
+
+    @Override
+    public void published(Notice notice, long nanos) {
+        if (notice instanceof ElectionNotice.Elected elected) {
+            report(elected.token() == 0 ? "node-leads" : "node-leads-in", name(self), Long.toString(elected.token()));
+        } else if (notice instanceof ElectionNotice.LeaderChanged changed && !self.equals(changed.leader())) {
+            report(changed.leader() == null ? "node-no-leader" : "node-follows", name(self), name(changed.leader()));
+        } else if (notice instanceof ElectionNotice.Suspected suspected) {
+            report("node-suspects", name(self), name(suspected.peer()));
+        } else if (notice instanceof ElectionNotice.Trusted trusted) {
+            report("node-trusts", name(self), name(trusted.peer()));
+        } else if (notice instanceof Sale.Recorded sale) {
+            report("node-records", name(self), sale.id());
+        } else if (notice instanceof SocketKernel.Connected link) {
+            report(link.up() ? "node-connected" : "node-disconnected", name(link.peer()));
+        } else if (notice instanceof SocketKernel.MessageSeen passed) {
+            reportMessage(passed);
+        } else if (notice instanceof SocketKernel.KernelStarted) {
+            report("node-begins", name(self));
+        } else if (notice instanceof SocketKernel.Failed failed) {
+            stop(failed.reason());
+        }
+    }
+
+    private void reportMessage(SocketKernel.MessageSeen passed) {
+        Object message = passed.message();
+        String type = message instanceof CountedMessage counted
+                ? counted.type()
+                : message.getClass().getSimpleName();
+        boolean isLiveness =
+                message instanceof CountedMessage counted && counted.purpose() == CountedMessage.Purpose.LIVENESS;
+        if (!isLiveness && !MessageLabel.isRoutine(type)) {
+            enqueue(
+                    name(passed.from()) + " -> " + name(passed.to()) + " "
+                            + MessageLabel.of(type, Trace.content(type, message)),
+                    false);
+        }
+    }
+
+    private static String name(NodeId node) {
+        return node == null ? "" : Integer.toString(node.number());
+    }
+
+    @Override
+    public void explained(Explanation explanation, long nanos) {
+        if (explanation.key().equals("prints") && !explanation.details().isEmpty()) {
+            enqueue(explanation.details().get(0).value(), false);
+        } else if (explanation.key().equals("unknown-message")) {
+            enqueue(explanation.toString(), false);
+        }
+    }
+
+    public void report(String sentence, Object... values) {
+        enqueue(texts.format(sentence, values), false);
+    }
+
+    /** Enqueues the last line, which says why the node has failed. */
+    public void stop(String reason) {
+        enqueue(texts.format("node-stops", name(self), texts.translate(reason)), true);
+    }
+
+    private void enqueue(String text, boolean last) {
+        if (last || lines.size() < MAX_LINES) {
+            // the text may come from another machine
+            String printable = text.replaceAll("\\p{Cc}", " ");
+            lines.add(new Line(TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  " + printable, last));
+        }
+    }
+
+    /** Prints lines until the node fails. */
+    public void print(PrintWriter out) throws InterruptedException {
+        Line line;
+        do {
+            line = lines.take();
+            out.println(line.text());
+            out.flush();
+        } while (!line.last());
+    }
+}

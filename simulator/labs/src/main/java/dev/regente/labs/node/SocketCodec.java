@@ -1,0 +1,40 @@
+package dev.regente.labs.node;
+
+import dev.regente.election.kernel.MalformedMessage;
+import dev.regente.election.kernel.MessageCodec;
+import dev.regente.election.kernel.Value;
+import dev.regente.sim.process.JsonMessage;
+import dev.regente.sim.process.JsonValues;
+import dev.regente.sim.process.RecordValues;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.function.Function;
+
+/**
+ * Encodes the messages of a student's kernel for the network. Java and Python use the same JSON format, so a Java
+ * record and a Python dataclass with the same names are compatible.
+ */
+public record SocketCodec(Function<Value, Object> reader) implements MessageCodec<Object> {
+    public static final SocketCodec PYTHON = new SocketCodec(JsonMessage::new);
+
+    /** Returns the codec of a kernel in Java, which creates objects of these classes only. */
+    public static SocketCodec java(List<Class<?>> classes) {
+        RecordValues records = new RecordValues(classes);
+        return new SocketCodec(value -> records.fromValue(value, Object.class));
+    }
+
+    @Override
+    public byte[] encode(Object message) {
+        Value value = message instanceof JsonMessage json ? json.content() : RecordValues.toValue(message);
+        return JsonValues.write(value).getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Object decode(byte[] bytes) throws MalformedMessage {
+        try {
+            return reader.apply(JsonValues.read(bytes));
+        } catch (IllegalArgumentException e) {
+            throw new MalformedMessage("it is no message of this class");
+        }
+    }
+}

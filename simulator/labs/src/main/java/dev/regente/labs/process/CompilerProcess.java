@@ -1,0 +1,81 @@
+package dev.regente.labs.process;
+
+import dev.regente.labs.judge.UnfinishedRunException;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.source.JavaSource;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+
+/**
+ * Compiles submissions in a {@link ChildJvm}, so that a file that makes the compiler hang does not block the grading of
+ * other submissions.
+ */
+public final class CompilerProcess implements AutoCloseable {
+    private final Sandbox sandbox;
+    private final ScheduledExecutorService timer;
+    private final long maxSeconds;
+    private ChildJvm jvm;
+
+    public CompilerProcess(Sandbox sandbox, ScheduledExecutorService timer, long maxSeconds) {
+        this.sandbox = sandbox;
+        this.timer = timer;
+        this.maxSeconds = maxSeconds;
+    }
+
+    /**
+     * Compiles the files, and checks the byte code.
+     *
+     * @param sources the files to compile; the first one declares the student's kernel class
+     * @throws UnfinishedRunException if the compiler hangs or runs out of memory
+     */
+    public Program compile(List<JavaSource> sources, String kernel, LocalizedTexts texts)
+            throws UnusableSubmissionException {
+        boolean fresh = jvm == null;
+        try {
+            return requestCompilation(sources, kernel, texts);
+        } catch (UnfinishedRunException e) {
+            if (fresh || e.isCpuLimitExceeded()) {
+                throw e;
+            }
+            return compile(sources, kernel, texts); // an earlier submission may have filled its memory
+        }
+    }
+
+    private Program requestCompilation(List<JavaSource> sources, String kernel, LocalizedTexts texts)
+            throws UnusableSubmissionException {
+        try {
+            if (jvm == null) {
+                jvm = new ChildJvm(sandbox, CompilerMain.class);
+            }
+            jvm.killAfter(maxSeconds, timer);
+            Wire wire = jvm.wire();
+            wire.writeBoolean(texts.portuguese()).writeString(kernel).writeLong(sources.size());
+            for (JavaSource source : sources) {
+                wire.writeString(source.name()).writeBytes(source.text().getBytes(StandardCharsets.UTF_8));
+            }
+            wire.flush();
+            if (wire.readBoolean()) {
+                return wire.readProgram();
+            }
+            boolean needsReview = wire.readBoolean();
+            throw new UnusableSubmissionException(wire.readString(), needsReview);
+        } catch (UncheckedIOException e) {
+            UnfinishedRunException failure =
+                    jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
+            close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void close() {
+        if (jvm != null) {
+            jvm.close();
+            jvm = null;
+        }
+    }
+}

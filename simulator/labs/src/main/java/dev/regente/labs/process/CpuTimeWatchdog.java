@@ -1,0 +1,74 @@
+package dev.regente.labs.process;
+
+import dev.regente.labs.judge.StudentException;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
+import java.util.Timer;
+import java.util.TimerTask;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A watchdog that halts this JVM when one step, such as a call of the student's code, uses too much CPU time, and
+ * reports the line that was running. It measures CPU time instead of elapsed time, so that the result is the same on a
+ * busy machine.
+ */
+final class CpuTimeWatchdog extends TimerTask {
+    /** The exit code of a JVM that this watchdog halted. */
+    static final int EXCEEDED = 86;
+
+    private static final long PERIOD_MILLIS = 500;
+
+    private final Thread worker = Thread.currentThread();
+    private final PrintStream report;
+    private final long maxSeconds;
+    private volatile long step; // odd while a step is running
+    private long seen;
+    private long usedBefore;
+
+    private CpuTimeWatchdog(PrintStream report, long maxSeconds) {
+        this.report = report;
+        this.maxSeconds = maxSeconds;
+    }
+
+    /**
+     * Starts a watchdog for the current thread.
+     *
+     * @param report receives a one-line explanation before the JVM halts
+     */
+    static CpuTimeWatchdog start(PrintStream report, long maxSeconds) {
+        CpuTimeWatchdog limit = new CpuTimeWatchdog(report, maxSeconds);
+        new Timer("limit", true).schedule(limit, PERIOD_MILLIS, PERIOD_MILLIS);
+        return limit;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // only the watched thread writes it
+    void begin() {
+        step++;
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate")
+    void end() {
+        step++;
+    }
+
+    @Override
+    public void run() {
+        long now = step;
+        if (now % 2 == 0) {
+            return;
+        }
+        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+        long used = threads.getThreadCpuTime(worker.getId());
+        if (now != seen) {
+            seen = now;
+            usedBefore = used;
+        } else if (used - usedBefore > TimeUnit.SECONDS.toNanos(maxSeconds)) {
+            StackTraceElement[] line = StudentException.findStudentFrame(worker.getStackTrace());
+            report.print("it did not return within " + maxSeconds + " s of processor time"
+                    + (line.length == 0 ? "" : "; it is at " + line[0]));
+            report.flush();
+            Runtime.getRuntime().halt(EXCEEDED);
+        }
+    }
+}

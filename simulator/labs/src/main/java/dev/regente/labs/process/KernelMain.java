@@ -1,0 +1,210 @@
+package dev.regente.labs.process;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Restored;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.Judge;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.StudentException;
+import dev.regente.labs.program.OutputCapture;
+import dev.regente.labs.program.StudentKernel;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * The main class of the child JVM that runs a student's kernels and reports their effects to the grader.
+ *
+ * <p>For a hidden test or a search, the grader simulates and sends one event at a time, so this JVM never sees the
+ * scenario. For other tests, this JVM simulates the whole run and streams the effects, which the grader replays and
+ * checks. That saves a round trip per event.
+ */
+final class KernelMain {
+    private static final long MAX_HANDLER_SECONDS = 5;
+
+    private final Wire wire;
+    private final CpuTimeWatchdog limit;
+    private final List<ReportedKernel> kernels = new ArrayList<>();
+    private SentMessages messages = new SentMessages(false);
+    private KernelFactory factory;
+
+    private KernelMain(Wire wire, CpuTimeWatchdog limit) {
+        this.wire = wire;
+        this.limit = limit;
+    }
+
+    /** Runs the class that the grader sends. */
+    public static void main(String[] args) {
+        PrintStream report = System.err;
+        Wire wire = new Wire(System.in, new FileOutputStream(FileDescriptor.out));
+        OutputCapture.captureStandardStreams();
+        new KernelMain(wire, CpuTimeWatchdog.start(report, MAX_HANDLER_SECONDS)).serve();
+    }
+
+    private void serve() {
+        while (true) {
+            Opcode request = Opcode.read(wire);
+            switch (request) {
+                case LOAD -> factory = wire.readProgram().createLocalFactory();
+                case BEGIN -> clear(wire.readBoolean());
+                case CREATE -> runIgnoringFailure(() -> create(wire.readRecord(Setting.class)));
+                case EVENT -> {
+                    ReportedKernel kernel = kernels.get(wire.readInt());
+                    long now = wire.readLong();
+                    Event<Object> event = readEvent();
+                    runIgnoringFailure(() -> kernel.handle(event, null, now));
+                }
+                case SAVE -> runIgnoringFailure(kernels.get(wire.readInt())::save);
+                case RESTORE -> {
+                    ReportedKernel kernel = kernels.get(wire.readInt());
+                    Value state = wire.readValue();
+                    runIgnoringFailure(() -> kernel.restore(state));
+                }
+                case SIMULATE -> simulateLocally();
+                default -> throw Wire.protocolError("not a request: " + request);
+            }
+            wire.flush();
+        }
+    }
+
+    /** Runs a step and ignores an exception of the student's code, which {@link #runAndReport} has already reported. */
+    private static void runIgnoringFailure(Runnable step) {
+        try {
+            step.run();
+        } catch (StudentException e) {
+            // already reported to the grader
+        }
+    }
+
+    private void clear(boolean search) {
+        kernels.clear();
+        messages = new SentMessages(search);
+    }
+
+    private void simulateLocally() {
+        clear(false);
+        Lab lab = wire.readRecord(Lab.class);
+        long seed = wire.readLong();
+        try {
+            new Judge(lab, this::create).simulate(lab.tests().get(0), seed);
+        } catch (RuntimeException
+                | OutOfMemoryError e) { // most likely, the run sent more messages than fit in this JVM
+            clear(false);
+            reportException(StudentException.of(e));
+        }
+        Opcode.END.write(wire);
+    }
+
+    private Kernel<Object> create(Setting setting) {
+        return runAndReport(() -> {
+            ReportedKernel kernel = new ReportedKernel(kernels.size(), (StudentKernel) factory.kernel(setting));
+            kernels.add(kernel);
+            return kernel;
+        });
+    }
+
+    /**
+     * Runs a step of the student's code under the CPU time limit, and tells the grader whether it returned or threw.
+     */
+    private <T> T runAndReport(Supplier<T> step) {
+        limit.begin();
+        T result;
+        try {
+            result = step.get();
+        } catch (StudentException e) {
+            reportException(e);
+            throw e;
+        } finally {
+            limit.end();
+        }
+        Opcode.DONE.write(wire);
+        return result;
+    }
+
+    private void reportException(StudentException e) {
+        Opcode.THREW.write(wire).writeString(e.toString());
+        StackTraceElement[] line = e.getStackTrace();
+        wire.writeBoolean(line.length > 0);
+        if (line.length > 0) {
+            wire.writeString(line[0].getClassName())
+                    .writeString(line[0].getMethodName())
+                    .writeString(String.valueOf(line[0].getFileName()))
+                    .writeLong(line[0].getLineNumber());
+        }
+    }
+
+    /** Wraps a student's kernel and reports its effects to the grader. */
+    private final class ReportedKernel implements Kernel<Object> {
+        private final int number;
+        private final StudentKernel kernel;
+
+        ReportedKernel(int number, StudentKernel kernel) {
+            this.number = number;
+            this.kernel = kernel;
+        }
+
+        /** Handles an event of a run that this JVM simulates. */
+        @Override
+        public void on(Event<Object> event, Host<Object> host) {
+            long now = host.now();
+            Opcode.CALL.write(wire).writeLong(number).writeLong(now);
+            handle(event, host, now);
+        }
+
+        void handle(Event<Object> event, Host<Object> localHost, long now) {
+            runAndReport(() -> {
+                kernel.on(event, new ReportingHost(wire, messages, localHost, now));
+                return null;
+            });
+        }
+
+        @Override
+        public Value save() {
+            return runAndReport(() -> {
+                Value state = kernel.save();
+                Opcode.STATE.write(wire).writeValue(state);
+                return state;
+            });
+        }
+
+        @Override
+        public void restore(Value state) {
+            runAndReport(() -> {
+                kernel.restore(state);
+                return null;
+            });
+        }
+    }
+
+    private Event<Object> readEvent() {
+        String kind = wire.readString();
+        return switch (kind) {
+            case "started" -> {
+                Map<String, List<Value>> stores = new TreeMap<>();
+                for (int left = wire.readInt(); left > 0; left--) {
+                    stores.put(wire.readString(), ((Value.Seq) wire.readValue()).items());
+                }
+                yield new Event.Started<>(new Restored(stores), wire.readLong());
+            }
+            case "received" -> new Event.Received<>(NodeId.of(wire.readInt()), messages.get(wire.readInt()));
+            case "timer" -> new Event.TimerFired<>(wire.readString());
+            case "durable" -> new Event.Durable<>(wire.readLong());
+            case "failed" -> new Event.PersistFailed<>(wire.readLong(), wire.readString());
+            case "up" -> new Event.LinkUp<>(NodeId.of(wire.readInt()));
+            case "down" -> new Event.LinkDown<>(NodeId.of(wire.readInt()));
+            case "sale" -> new Event.Asked<>(new Sale(wire.readString().intern()));
+            default -> throw Wire.protocolError("unknown: " + kind);
+        };
+    }
+}

@@ -1,0 +1,343 @@
+package dev.regente.labs.process;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.NodeId;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.StudentException;
+import dev.regente.labs.judge.UnfinishedRunException;
+import dev.regente.labs.program.Program;
+import dev.regente.sim.algorithm.paper.CountedMessage;
+import dev.regente.sim.algorithm.paper.Sale;
+import dev.regente.sim.algorithm.paper.Setting;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Supplier;
+
+/**
+ * Runs a student's class in a {@link ChildJvm}, and restarts that JVM if it has exited. The kernels created here are
+ * proxies that replay the effects of the student's kernels. {@link KernelMain} describes the protocol.
+ */
+public final class KernelProcess implements KernelFactory, AutoCloseable {
+    /**
+     * The message limit of a run. It is above what any election needs, and keeps the grader from running out of memory.
+     */
+    private static final int MAX_SENT = 500_000;
+
+    private final Program program;
+    private final Sandbox sandbox;
+    private final ScheduledExecutorService timer;
+    private final long maxSeconds;
+    private ChildJvm jvm;
+    private Wire wire;
+    /** Whether the child JVM simulates the current run, so that this JVM only replays its effects. */
+    private boolean childSimulates;
+
+    private boolean ended;
+    private UnfinishedRunException failure;
+    private int kernels;
+    private int sent;
+
+    public KernelProcess(Program program, Sandbox sandbox, ScheduledExecutorService timer, long maxSeconds) {
+        this.program = program;
+        this.sandbox = sandbox;
+        this.timer = timer;
+        this.maxSeconds = maxSeconds;
+    }
+
+    /**
+     * Performs an exchange with the child JVM. After that JVM has exited, every exchange throws, which aborts the run.
+     */
+    private <T> T exchange(Supplier<T> exchange) {
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            return exchange.get();
+        } catch (UncheckedIOException e) {
+            failure = jvm == null ? ChildJvm.unexpectedExit(e.getCause()) : jvm.diagnoseFailure(e.getCause());
+            close();
+            throw failure;
+        }
+    }
+
+    @Override
+    public void begin(Lab lab, Lab.Test test, long seed) {
+        failure = null;
+        kernels = 0;
+        sent = 0;
+        ended = false;
+        childSimulates = !test.hidden() && test.search() == null;
+        exchange(() -> {
+            if (jvm == null) {
+                jvm = new ChildJvm(sandbox, KernelMain.class);
+                jvm.killAfter(maxSeconds, timer);
+                wire = jvm.wire();
+                Opcode.LOAD.write(wire).writeProgram(program);
+            }
+            if (childSimulates) {
+                Opcode.SIMULATE
+                        .write(wire)
+                        .writeRecord(lab.withOnlyTest(test))
+                        .writeLong(seed)
+                        .flush();
+            } else {
+                Opcode.BEGIN.write(wire).writeBoolean(test.search() != null);
+            }
+            return null;
+        });
+    }
+
+    /** Discards whatever the child JVM still reports after the run has ended, such as effects that follow an error. */
+    @Override
+    public void end() {
+        exchange(() -> {
+            while (childSimulates && !ended) {
+                skip(Opcode.read(wire));
+            }
+            return null;
+        });
+    }
+
+    private void skip(Opcode op) {
+        switch (op) {
+            case END -> ended = true;
+            case CALL -> {
+                wire.readLong();
+                wire.readLong();
+            }
+            case STATE -> wire.readValue();
+            case DONE -> {}
+            case THREW -> readException();
+            default -> apply(op, null);
+        }
+    }
+
+    /**
+     * Reads and applies the effects of one step. Effects after an error are discarded. Returns the saved state, if the
+     * step reported one.
+     */
+    private Value applyEffects(Host<Sent> host) {
+        RuntimeException error = null;
+        Value state = null;
+        while (true) {
+            Opcode op = Opcode.read(wire);
+            switch (op) {
+                case DONE -> {
+                    if (error != null) {
+                        throw error;
+                    }
+                    return state;
+                }
+                case THREW -> throw error == null ? readException() : error;
+                case STATE -> state = wire.readValue();
+                default -> {
+                    try {
+                        apply(op, error == null ? host : null);
+                    } catch (IllegalArgumentException | IllegalStateException e) { // such as a message to itself
+                        error = StudentException.of(e);
+                        if (!childSimulates && (op == Opcode.PERSIST || op == Opcode.CHOOSE)) {
+                            answer(0);
+                        }
+                    }
+                }
+            }
+        }
+    }
+
+    private StudentException readException() {
+        String text = wire.readString();
+        return wire.readBoolean()
+                ? new StudentException(
+                        text,
+                        new StackTraceElement(wire.readString(), wire.readString(), wire.readString(), wire.readInt()))
+                : new StudentException(text);
+    }
+
+    /** Reads an effect and applies it, unless the host is null. */
+    private void apply(Opcode op, Host<Sent> host) {
+        switch (op) {
+            case SEND -> {
+                int to = wire.readInt();
+                sent++;
+                Sent message = new Sent(
+                        wire.readInt(), wire.readString(), wire.readEnum(CountedMessage.Purpose.class), wire.readInt());
+                if (host != null) {
+                    if (sent > MAX_SENT) {
+                        throw new IllegalStateException("more than " + MAX_SENT + " messages in one run");
+                    }
+                    host.send(NodeId.of(to), message);
+                }
+            }
+            case START_TIMER -> {
+                String name = wire.readString();
+                long atLeast = wire.readLong();
+                long atMost = wire.readLong();
+                if (host != null) {
+                    host.startTimer(name, atLeast, atMost);
+                }
+            }
+            case STOP_TIMER -> {
+                String name = wire.readString();
+                if (host != null) {
+                    host.stopTimer(name);
+                }
+            }
+            case PERSIST -> {
+                String store = wire.readString();
+                Value record = wire.readValue();
+                answer(host == null ? 0 : host.persist(store, record));
+            }
+            case CHOOSE -> {
+                String label = wire.readString();
+                int n = wire.readInt();
+                answer(host == null ? 0 : host.choose(label, n));
+            }
+            case PUBLISH -> {
+                var notice = NoticeCodec.read(wire);
+                if (host != null) {
+                    host.publish(notice);
+                }
+            }
+            case EXPLAIN -> {
+                String key = wire.readString();
+                if (host != null) {
+                    host.explain(Explanation.of(key));
+                }
+            }
+            default -> throw Wire.protocolError("not an effect: " + op);
+        }
+    }
+
+    private void answer(long answer) {
+        if (!childSimulates) {
+            Opcode.ANSWER.write(wire).writeLong(answer).flush();
+        }
+    }
+
+    @Override
+    public Kernel<?> kernel(Setting setting) {
+        return exchange(() -> {
+            if (!childSimulates) {
+                Opcode.CREATE.write(wire).writeRecord(setting).flush();
+            }
+            applyEffects(null);
+            return new KernelProxy(kernels++);
+        });
+    }
+
+    @Override
+    public void close() {
+        if (jvm != null) {
+            jvm.close();
+            jvm = null;
+        }
+    }
+
+    /** A handle for a message. The message itself stays in the student's JVM. */
+    private record Sent(int number, String type, CountedMessage.Purpose purpose, int ids) implements CountedMessage {
+        @Override
+        public String toString() {
+            return type;
+        }
+    }
+
+    /** A proxy for a kernel in the student's JVM. */
+    private final class KernelProxy implements Kernel<Sent> {
+        private final int number;
+
+        KernelProxy(int number) {
+            this.number = number;
+        }
+
+        @Override
+        public void on(Event<Sent> event, Host<Sent> host) {
+            exchange(() -> {
+                if (childSimulates) {
+                    expectCall(host.now());
+                } else {
+                    Opcode.EVENT.write(wire).writeLong(number).writeLong(host.now());
+                    write(event);
+                    wire.flush();
+                }
+                return applyEffects(host);
+            });
+        }
+
+        /**
+         * Verifies that the child JVM's simulation had the same event. A mismatch means that the submission has
+         * tampered with the run.
+         */
+        private void expectCall(long now) {
+            Opcode op = ended ? Opcode.END : Opcode.read(wire);
+            if (op == Opcode.THREW) {
+                throw readException();
+            } else if (op == Opcode.END) {
+                ended = true;
+                throw new StudentException("its run ended before");
+            } else if (op != Opcode.CALL || wire.readInt() != number || wire.readLong() != now) {
+                throw Wire.protocolError("its run was another one");
+            }
+        }
+
+        private void write(Event<Sent> event) {
+            if (event instanceof Event.Started<Sent> started) {
+                Map<String, List<Value>> stores = started.restored().stores();
+                wire.writeString("started").writeLong(stores.size());
+                for (Map.Entry<String, List<Value>> store : stores.entrySet()) {
+                    wire.writeString(store.getKey()).writeValue(new Value.Seq(new ArrayList<>(store.getValue())));
+                }
+                wire.writeLong(started.identity());
+            } else if (event instanceof Event.Received<Sent> received) {
+                wire.writeString("received")
+                        .writeLong(received.from().number())
+                        .writeLong(received.message().number());
+            } else if (event instanceof Event.TimerFired<Sent> fired) {
+                wire.writeString("timer").writeString(fired.timer());
+            } else if (event instanceof Event.Durable<Sent> durable) {
+                wire.writeString("durable").writeLong(durable.ticket());
+            } else if (event instanceof Event.PersistFailed<Sent> failed) {
+                wire.writeString("failed").writeLong(failed.ticket()).writeString(failed.reason());
+            } else if (event instanceof Event.LinkUp<Sent> up) {
+                wire.writeString("up").writeLong(up.peer().number());
+            } else if (event instanceof Event.LinkDown<Sent> down) {
+                wire.writeString("down").writeLong(down.peer().number());
+            } else if (event instanceof Event.Asked<Sent> asked && asked.ask() instanceof Sale sale) {
+                wire.writeString("sale").writeString(sale.id());
+            } else {
+                throw new IllegalArgumentException("labs ask kernels only for sales: " + event);
+            }
+        }
+
+        @Override
+        public Value save() {
+            return exchange(() -> {
+                if (!childSimulates) {
+                    Opcode.SAVE.write(wire).writeLong(number).flush();
+                }
+                return applyEffects(null);
+            });
+        }
+
+        @Override
+        public void restore(Value state) {
+            exchange(() -> {
+                if (!childSimulates) {
+                    Opcode.RESTORE
+                            .write(wire)
+                            .writeLong(number)
+                            .writeValue(state)
+                            .flush();
+                }
+                return applyEffects(null);
+            });
+        }
+    }
+}

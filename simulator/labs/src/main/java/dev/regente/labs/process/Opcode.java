@@ -1,0 +1,43 @@
+package dev.regente.labs.process;
+
+/** The type of a message between the grader and a submission's JVM. Each message starts with it. */
+enum Opcode {
+    // from the grader
+    LOAD,
+    BEGIN,
+    SIMULATE,
+    CREATE,
+    EVENT,
+    SAVE,
+    RESTORE,
+    ANSWER,
+    // from the submission
+    CALL,
+    SEND,
+    START_TIMER,
+    STOP_TIMER,
+    PERSIST,
+    CHOOSE,
+    PUBLISH,
+    EXPLAIN,
+    STATE,
+    DONE,
+    THREW,
+    END;
+
+    Wire write(Wire wire) {
+        return wire.writeEnum(this);
+    }
+
+    static Opcode read(Wire wire) {
+        return wire.readEnum(Opcode.class);
+    }
+
+    /** Reads the next opcode, and throws if it is not this one. */
+    void expect(Wire wire) {
+        Opcode found = read(wire);
+        if (found != this) {
+            throw Wire.protocolError(found + " in place of " + this);
+        }
+    }
+}

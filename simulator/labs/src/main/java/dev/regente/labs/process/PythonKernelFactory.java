@@ -1,0 +1,168 @@
+package dev.regente.labs.process;
+
+import dev.regente.election.kernel.Event;
+import dev.regente.election.kernel.Host;
+import dev.regente.election.kernel.Kernel;
+import dev.regente.election.kernel.Value;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.judge.KernelFactory;
+import dev.regente.labs.judge.StudentException;
+import dev.regente.labs.judge.UnfinishedRunException;
+import dev.regente.labs.source.PythonProgram;
+import dev.regente.labs.source.UnusableSubmissionException;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.process.JsonMessage;
+import dev.regente.sim.process.KernelFailure;
+import dev.regente.sim.process.KernelProgram;
+import dev.regente.sim.process.Launch;
+import dev.regente.sim.process.Python;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Runs a student's Python class in a separate process that has only the standard library. The simulation stays in this
+ * JVM, so the process sees the events of a test but not its scenario.
+ */
+public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
+    private final Launch launch;
+    /**
+     * Whether a submission is being graded. If so, a process that exits leaves it ungraded; otherwise only the run
+     * fails.
+     */
+    private final boolean grading;
+
+    private volatile KernelProgram program;
+    private volatile boolean timedOut;
+    private volatile boolean running;
+
+    private PythonKernelFactory(Launch launch, boolean grading) {
+        this.launch = launch;
+        this.grading = grading;
+        this.program = new KernelProgram(launch, 1);
+    }
+
+    /** Creates a factory without a sandbox, for students who test their own code. */
+    public static PythonKernelFactory local(PythonProgram student) {
+        Launch launch = Python.find().launch(student.files(), student.kernel(), true, command -> {
+            ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
+            builder.environment().keySet().removeIf(name -> name.startsWith("PYTHON"));
+            return builder;
+        });
+        return new PythonKernelFactory(launch, false);
+    }
+
+    /**
+     * Creates a factory that runs a submission in the sandbox, where it can see the system's programs and the
+     * interpreter, but not Regente.
+     */
+    public static PythonKernelFactory sandboxed(PythonProgram student, Python found, Sandbox sandbox)
+            throws IOException {
+        // Resolve the links of a virtual environment, and expose only the libraries of a prefix such as ~/.local.
+        Python python =
+                new Python(found.executable().toRealPath(), found.prefix().toRealPath());
+        List<Path> visible = new ArrayList<>(List.of(python.executable()));
+        Stream.of("lib", "lib64")
+                .map(python.prefix()::resolve)
+                .filter(Files::exists)
+                .forEach(visible::add);
+        Function<List<String>, ProcessBuilder> builder = command ->
+                sandbox.builder(sandbox.command(command, visible)).redirectError(ProcessBuilder.Redirect.DISCARD);
+        return new PythonKernelFactory(python.launch(student.files(), student.kernel(), true, builder), true);
+    }
+
+    /**
+     * Starts the process, which loads the files.
+     *
+     * @throws UnusableSubmissionException after a syntax error, or another error outside of the class's methods
+     * @throws UnfinishedRunException if a submission's process ends without such a reason
+     */
+    public void load(LocalizedTexts texts) throws UnusableSubmissionException {
+        try {
+            program.start();
+        } catch (KernelFailure e) {
+            if (grading && e.isEnd()) {
+                throw unfinished(e.getMessage());
+            }
+            throw new UnusableSubmissionException(texts.format("not-loaded", texts.translate(e.getMessage())));
+        }
+    }
+
+    @Override
+    public Kernel<?> kernel(Setting setting) {
+        return new PythonKernel(program.kernel(setting));
+    }
+
+    @Override
+    public void begin(Lab lab, Lab.Test test, long seed) {
+        if (running
+                && !timedOut) { // The previous run was abandoned, and its thread may still be waiting for the process.
+            program.close();
+            program = new KernelProgram(launch, 1);
+        }
+        running = true;
+    }
+
+    @Override
+    public void end() {
+        running = false;
+        if (grading && program.ended() != null) {
+            throw unfinished(program.ended());
+        }
+    }
+
+    @Override
+    public List<String> warnings(LocalizedTexts texts) {
+        return program.warnings().stream()
+                .map(text -> texts.format("warning", texts.translate(text)))
+                .toList();
+    }
+
+    private UnfinishedRunException unfinished(String reason) {
+        return timedOut
+                ? new UnfinishedRunException("it did not end in time", UnfinishedRunException.End.TIMEOUT)
+                : new UnfinishedRunException(reason, UnfinishedRunException.End.OTHER);
+    }
+
+    /** Kills the process of a submission that hangs. Called by another thread. */
+    public void killAfterTimeout() {
+        timedOut = true;
+        close();
+    }
+
+    @Override
+    public void close() {
+        program.close();
+    }
+
+    /** Wraps a Python kernel so that its errors are thrown as {@link StudentException}, like those of a Java kernel. */
+    private record PythonKernel(Kernel<JsonMessage> kernel) implements Kernel<JsonMessage> {
+        @Override
+        public void on(Event<JsonMessage> event, Host<JsonMessage> host) {
+            try {
+                kernel.on(event, host);
+            } catch (KernelFailure e) {
+                throw new StudentException(e.getMessage());
+            }
+        }
+
+        @Override
+        public Value save() {
+            try {
+                return kernel.save();
+            } catch (KernelFailure e) {
+                throw new StudentException(e.getMessage());
+            }
+        }
+
+        @Override
+        public void restore(Value state) {
+            kernel.restore(state);
+        }
+    }
+}

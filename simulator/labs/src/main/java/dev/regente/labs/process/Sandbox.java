@@ -1,0 +1,203 @@
+package dev.regente.labs.process;
+
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PlainText;
+import dev.regente.sim.files.Directories;
+import dev.regente.sim.files.Resources;
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs programs without access to the network or to the user's files and processes. It uses Linux user namespaces,
+ * which need no privileges unless the system disables them. Where they are unavailable, programs run without isolation.
+ */
+public final class Sandbox implements AutoCloseable {
+    private static final List<String> SYSTEM = List.of(
+            "/usr", "/bin", "/sbin", "/lib", "/lib32", "/lib64", "/nix/store", "/gnu/store", "/etc/ld.so.cache");
+    private static final int PROBE_SECONDS = 60;
+
+    private final Path directory;
+    private final List<String> prefix;
+
+    /** Why Linux has refused the sandbox; null if it has not. */
+    private String startError;
+
+    private Sandbox(Path directory, List<String> prefix) {
+        this.directory = directory;
+        this.prefix = prefix;
+    }
+
+    /** Creates a sandbox, or one that does not {@linkplain #isolates isolate} if this system cannot provide it. */
+    public static Sandbox create() throws IOException {
+        Path directory = Files.createTempDirectory("regente-lab");
+        Sandbox sandbox = new Sandbox(directory, prefix(directory));
+        String failure = File.separatorChar == '/' ? sandbox.probe() : "";
+        if (failure == null) {
+            return sandbox;
+        }
+        Sandbox none = new Sandbox(directory, List.of());
+        none.startError = System.getProperty("os.name").equals("Linux") ? failure : null;
+        return none;
+    }
+
+    /** Returns why there is no sandbox, and how to get one. */
+    public String explainUnavailable(LocalizedTexts texts) {
+        return startError == null ? texts.format("sandbox-needs-linux") : texts.format("sandbox-refused", startError);
+    }
+
+    /**
+     * Creates a sandbox that runs programs as the user {@code nobody}, for root in a container without namespaces. The
+     * programs keep network access.
+     */
+    public static Sandbox asNobody() throws IOException {
+        Path directory = Files.createTempDirectory("regente-lab");
+        Files.createDirectory(directory.resolve("empty"));
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwxr-xr-x"));
+        return new Sandbox(
+                directory, List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups", "--no-new-privs"));
+    }
+
+    /** Returns whether programs run with reduced access. If false, they have all rights of the current user. */
+    public boolean isolates() {
+        return !prefix.isEmpty();
+    }
+
+    /** Wraps a command so that it runs in the sandbox. */
+    public List<String> command(List<String> command) {
+        List<String> all = new ArrayList<>(prefix);
+        all.addAll(command);
+        return all;
+    }
+
+    /**
+     * Wraps a command so that it runs in a sandbox that exposes the system's programs and the given paths, but not Java
+     * and Regente.
+     */
+    public List<String> command(List<String> command, List<Path> visible) {
+        int root = prefix.indexOf(directory.resolve("root").toString());
+        if (root < 0) {
+            return command(command);
+        }
+        Set<String> paths = systemPaths();
+        visible.forEach(path -> add(path, paths));
+        return Stream.of(prefix.subList(0, root + 1), paths, List.of("--"), command)
+                .flatMap(Collection::stream)
+                .toList();
+    }
+
+    /** Prepares a process for a result of {@link #command}, in an empty directory and without the user's environment. */
+    ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(directory.resolve("empty").toFile());
+        // removes all variables but SystemRoot, which Windows needs to start any program
+        builder.environment().keySet().removeIf(name -> !name.equalsIgnoreCase("SystemRoot"));
+        builder.environment().put("LC_ALL", "C.UTF-8"); // else Java opens no file with an accent in its path
+        return builder;
+    }
+
+    private static List<String> prefix(Path directory) throws IOException {
+        Files.createDirectory(directory.resolve("empty"));
+        if (File.separatorChar != '/') {
+            return List.of();
+        }
+        Path script = Files.write(
+                directory.resolve("sandbox.sh"), Resources.bytes(Sandbox.class, "/dev/regente/labs/sandbox.sh"));
+        List<String> prefix = new ArrayList<>(List.of(
+                "unshare",
+                "--user",
+                "--map-root-user",
+                "--mount",
+                "--net",
+                "--ipc",
+                "--uts",
+                "--pid",
+                "--fork",
+                "--kill-child",
+                "sh",
+                script.toString(),
+                Files.createDirectory(directory.resolve("root")).toString()));
+        prefix.addAll(defaultVisiblePaths());
+        prefix.add("--");
+        return prefix;
+    }
+
+    /** Returns the paths that the sandbox exposes by default: the system's programs, this JDK and the class path. */
+    private static Set<String> defaultVisiblePaths() throws IOException {
+        Set<String> paths = systemPaths();
+        Path java = Path.of(System.getProperty("java.home"));
+        add(java, paths);
+        try (Stream<Path> files = Files.walk(java, 4)) {
+            for (Path link : files.filter(Files::isSymbolicLink).toList()) {
+                if (Files.exists(link)) {
+                    add(link.toRealPath(), paths); // Debian keeps the settings of Java in /etc
+                }
+            }
+        }
+        for (String entry : ChildJvm.CLASS_PATH.split(File.pathSeparator)) {
+            Path path = Path.of(entry);
+            if (Files.isDirectory(path)) {
+                add(path, paths);
+            } else if (Files.exists(path)) {
+                add(path.getParent(), paths);
+            }
+        }
+        return paths;
+    }
+
+    private static Set<String> systemPaths() {
+        Set<String> paths = new LinkedHashSet<>();
+        SYSTEM.stream().filter(path -> Files.exists(Path.of(path))).forEach(paths::add);
+        return paths;
+    }
+
+    private static void add(Path path, Set<String> paths) {
+        for (Path above = path; above != null; above = above.getParent()) {
+            if (paths.contains(above.toString())) {
+                return;
+            }
+        }
+        paths.add(path.toString());
+    }
+
+    /** Tries to start a program in the sandbox. Returns the error, or null on success. */
+    private String probe() {
+        try {
+            Process process = new ProcessBuilder(command(List.of("true")))
+                    .redirectErrorStream(true)
+                    .redirectOutput(directory.resolve("probe").toFile())
+                    .start();
+            process.getOutputStream().close();
+            if (process.waitFor(PROBE_SECONDS, TimeUnit.SECONDS)) {
+                String output = new String(Files.readAllBytes(directory.resolve("probe")), StandardCharsets.UTF_8);
+                return process.exitValue() == 0 ? null : PlainText.truncate(output.strip());
+            }
+            process.destroyForcibly();
+        } catch (IOException e) {
+            return e.getMessage(); // there is no program "unshare"
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return "unshare: timeout";
+    }
+
+    @Override
+    public void close() {
+        try {
+            Directories.contentFirst(directory).forEach(file -> file.toFile().delete());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

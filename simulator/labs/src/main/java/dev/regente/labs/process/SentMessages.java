@@ -1,0 +1,38 @@
+package dev.regente.labs.process;
+
+import dev.regente.sim.core.StableHash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The messages of one run in the student's JVM. The grader knows them only by their numbers. */
+final class SentMessages {
+    private final List<Object> messages = new ArrayList<>();
+    private final Map<Long, Integer> numbers = new HashMap<>(); // looked up, never iterated
+    private final boolean search;
+
+    /**
+     * Creates an empty store.
+     *
+     * @param search whether equal messages get the same number; a search needs this to recognize states that it has
+     *     already visited
+     */
+    SentMessages(boolean search) {
+        this.search = search;
+    }
+
+    /** Keeps a message, and returns its number. */
+    int add(Object message) {
+        Integer known = search ? numbers.putIfAbsent(StableHash.of(message), messages.size()) : null;
+        if (known != null) {
+            return known;
+        }
+        messages.add(message);
+        return messages.size() - 1;
+    }
+
+    Object get(int number) {
+        return messages.get(number);
+    }
+}

@@ -1,0 +1,253 @@
+package dev.regente.labs.process;
+
+import dev.regente.election.kernel.Value;
+import dev.regente.election.kernel.ValueCodec;
+import dev.regente.labs.check.FollowedLeaderCheck;
+import dev.regente.labs.definition.Lab;
+import dev.regente.labs.program.Program;
+import dev.regente.labs.text.PlainText;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.files.ScenarioSource;
+import dev.regente.sim.process.RecordValues;
+import dev.regente.sim.scenario.ScenarioSetting;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The binary channel between the grader and a submission's JVM. It carries only numbers, strings and plain values, so
+ * no object of the student's classes leaves that JVM. A short string that was sent before is replaced by its index.
+ *
+ * <p>All methods throw {@link UncheckedIOException} if the connection has ended or is broken: most are called from
+ * handlers of kernels, which cannot throw checked exceptions.
+ */
+final class Wire {
+    private static final int MAX_BYTES = 16 << 20;
+    private static final int MAX_CACHED_STRINGS = 10_000;
+    private static final int MAX_CACHED_LENGTH = 100;
+
+    private static final RecordValues RECORDS = new RecordValues(List.of(
+            Setting.class,
+            Lab.class,
+            Lab.Text.class,
+            Lab.Test.class,
+            Lab.Leader.class,
+            Lab.Fixed.class,
+            FollowedLeaderCheck.Rule.class,
+            ScenarioSource.class,
+            ScenarioSetting.class));
+
+    private final InputStream in;
+    private final OutputStream out;
+    private final byte[] received = new byte[16_384];
+    private final byte[] written = new byte[16_384];
+    private int next;
+    private int end;
+    private int size;
+    private final Map<String, Integer> sentStrings = new HashMap<>(); // looked up, never iterated
+    private final List<String> receivedStrings = new ArrayList<>();
+
+    Wire(InputStream in, OutputStream out) {
+        this.in = in;
+        this.out = out;
+    }
+
+    private void write(int octet) {
+        if (size == written.length) {
+            flush();
+        }
+        written[size++] = (byte) octet;
+    }
+
+    private int read() {
+        if (next == end) {
+            fillBuffer();
+        }
+        return received[next++];
+    }
+
+    private void fillBuffer() {
+        try {
+            int count = in.read(received);
+            if (count <= 0) {
+                throw new EOFException("no more data");
+            }
+            next = 0;
+            end = count;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the exception for a message that breaks the protocol. */
+    static UncheckedIOException protocolError(String why) {
+        return new UncheckedIOException(new IOException(why));
+    }
+
+    /** Sends what was written. */
+    void flush() {
+        try {
+            out.write(written, 0, size);
+            size = 0;
+            out.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    Wire writeLong(long value) {
+        long rest = (value << 1) ^ (value >> 63);
+        while ((rest & ~0x7FL) != 0) {
+            write((int) (rest & 0x7F) | 0x80);
+            rest >>>= 7;
+        }
+        write((int) rest);
+        return this;
+    }
+
+    long readLong() {
+        long value = 0;
+        for (int shift = 0; shift < 64; shift += 7) {
+            int octet = read();
+            value |= (octet & 0x7FL) << shift;
+            if (octet >= 0) {
+                return (value >>> 1) ^ -(value & 1);
+            }
+        }
+        throw protocolError("an integer of more than ten bytes");
+    }
+
+    int readInt() {
+        long value = readLong();
+        if (value != (int) value) {
+            throw protocolError(value + " is too large");
+        }
+        return (int) value;
+    }
+
+    Wire writeBoolean(boolean value) {
+        return writeLong(value ? 1 : 0);
+    }
+
+    boolean readBoolean() {
+        return readLong() != 0;
+    }
+
+    Wire writeString(String text) {
+        Integer known = sentStrings.get(text);
+        if (known != null) {
+            return writeLong(known);
+        }
+        writeLong(0);
+        if (text.length() <= MAX_CACHED_LENGTH && sentStrings.size() < MAX_CACHED_STRINGS) {
+            sentStrings.put(text, sentStrings.size() + 1);
+        }
+        return writeBytes(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    String readString() {
+        int known = readInt();
+        if (known < 0 || known > receivedStrings.size()) {
+            throw protocolError("there is no text " + known);
+        } else if (known > 0) {
+            return receivedStrings.get(known - 1);
+        }
+        String text = new String(readBytes(), StandardCharsets.UTF_8);
+        if (text.length() <= MAX_CACHED_LENGTH && receivedStrings.size() < MAX_CACHED_STRINGS) {
+            receivedStrings.add(text);
+        }
+        return text;
+    }
+
+    Wire writeEnum(Enum<?> constant) {
+        return writeString(constant.name());
+    }
+
+    <E extends Enum<E>> E readEnum(Class<E> type) {
+        String name = readString();
+        try {
+            return Enum.valueOf(type, name);
+        } catch (IllegalArgumentException e) {
+            throw protocolError("there is no " + type.getSimpleName() + " " + PlainText.truncate(name));
+        }
+    }
+
+    Wire writeBytes(byte[] bytes) {
+        if (bytes.length > MAX_BYTES) {
+            throw protocolError("more than " + MAX_BYTES + " bytes at a time");
+        }
+        writeLong(bytes.length);
+        for (byte octet : bytes) {
+            write(octet);
+        }
+        return this;
+    }
+
+    byte[] readBytes() {
+        int length = readInt();
+        if (length < 0 || length > MAX_BYTES) {
+            throw protocolError("a length of " + length);
+        }
+        byte[] bytes = new byte[length];
+        for (int i = 0; i < length; i++) {
+            bytes[i] = (byte) read();
+        }
+        return bytes;
+    }
+
+    Wire writeValue(Value value) {
+        return writeBytes(ValueCodec.encode(value));
+    }
+
+    Value readValue() {
+        try {
+            return ValueCodec.decode(readBytes());
+        } catch (IllegalArgumentException e) {
+            throw protocolError("no value");
+        }
+    }
+
+    /**
+     * Writes a setting or a lab. Only the grader sends records, so it never instantiates a record from data that a
+     * submission controls.
+     */
+    Wire writeRecord(Record record) {
+        return writeValue(RecordValues.toValue(record));
+    }
+
+    <T extends Record> T readRecord(Class<T> type) {
+        return RECORDS.fromValue(readValue(), type);
+    }
+
+    void writeProgram(Program program) {
+        writeString(program.className()).writeLong(program.classes().size());
+        for (Map.Entry<String, byte[]> each : program.classes().entrySet()) {
+            writeString(each.getKey()).writeBytes(each.getValue());
+        }
+        writeLong(program.warnings().size());
+        for (String warning : program.warnings()) {
+            writeString(warning);
+        }
+    }
+
+    Program readProgram() {
+        String className = readString();
+        Map<String, byte[]> classes = new TreeMap<>();
+        for (int left = readInt(); left > 0; left--) {
+            classes.put(readString(), readBytes());
+        }
+        List<String> warnings = new ArrayList<>();
+        for (int left = readInt(); left > 0; left--) {
+            warnings.add(readString());
+        }
+        return new Program(className, classes, warnings);
+    }
+}

@@ -1,0 +1,103 @@
+package dev.regente.labs.project;
+
+import dev.regente.election.kernel.Kernel;
+import dev.regente.sim.algorithm.paper.Setting;
+import dev.regente.sim.files.Resources;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Writes a small Maven repository into a student's project, with Regente's jars and the sources of the types that
+ * students use. The project then builds on any machine, and editors can show the Javadoc.
+ */
+public final class ProjectLibrary {
+    private static final String KERNEL = "dev/regente/election/kernel/";
+    private static final String PAPER = "dev/regente/sim/algorithm/paper/";
+
+    /**
+     * The types whose sources are included, by library. Other types in these packages are left out because they solve
+     * labs.
+     */
+    static final Map<String, List<String>> SOURCES = Map.of(
+            "election-lib",
+            List.of(
+                    KERNEL + "Ask",
+                    KERNEL + "Event",
+                    KERNEL + "Explanation",
+                    KERNEL + "Host",
+                    KERNEL + "Kernel",
+                    KERNEL + "NodeId",
+                    KERNEL + "Notice",
+                    KERNEL + "Restored",
+                    KERNEL + "StateFields",
+                    KERNEL + "Value",
+                    "dev/regente/election/protocol/ElectionNotice"),
+            "simulator-core",
+            List.of(PAPER + "AlgorithmKernel", PAPER + "CountedMessage", PAPER + "Sale", PAPER + "Setting"));
+
+    private ProjectLibrary() {}
+
+    /** Writes the repository into this directory. */
+    public static void write(Path repository, String version) throws IOException {
+        write(repository, "election-lib", version, Resources.location(Kernel.class));
+        write(repository, "simulator-core", version, Resources.location(Setting.class));
+    }
+
+    private static void write(Path repository, String name, String version, Path classes) throws IOException {
+        Path directory = Files.createDirectories(
+                repository.resolve("dev/regente").resolve(name).resolve(version));
+        String file = name + "-" + version;
+        Files.writeString(directory.resolve(file + ".pom"), """
+                <project xmlns="http://maven.apache.org/POM/4.0.0">
+                  <modelVersion>4.0.0</modelVersion>
+                  <groupId>dev.regente</groupId>
+                  <artifactId>%s</artifactId>
+                  <version>%s</version>
+                </project>
+                """.formatted(name, version));
+        Path jar = directory.resolve(file + ".jar");
+        if (Files.isDirectory(classes)) {
+            Files.write(jar, jar(readAllFiles(classes))); // Regente runs from its build directories
+        } else {
+            Files.copy(classes, jar);
+        }
+        Files.write(directory.resolve(file + "-sources.jar"), jar(sources(name)));
+    }
+
+    private static Map<String, byte[]> sources(String name) {
+        Map<String, byte[]> sources = new TreeMap<>();
+        for (String type : SOURCES.get(name)) {
+            sources.put(type + ".java", Resources.bytes(ProjectLibrary.class, "/sources/" + type + ".java"));
+        }
+        return sources;
+    }
+
+    public static Map<String, byte[]> readAllFiles(Path directory) throws IOException {
+        Map<String, byte[]> files = new TreeMap<>();
+        try (Stream<Path> all = Files.walk(directory)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                files.put(directory.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+            }
+        }
+        return files;
+    }
+
+    public static byte[] jar(Map<String, byte[]> files) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+}

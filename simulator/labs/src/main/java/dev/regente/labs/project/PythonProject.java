@@ -1,0 +1,46 @@
+package dev.regente.labs.project;
+
+import dev.regente.labs.definition.LabFiles;
+import dev.regente.labs.source.PythonSource;
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.labs.text.PythonWording;
+import dev.regente.sim.files.Resources;
+import dev.regente.sim.process.Python;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Generates the files of a student's Python project, except the tests, which are the same for Java and Python. */
+public final class PythonProject {
+    /** Matches a comment or docstring that is on a line of its own. */
+    private static final Pattern COMMENT = Pattern.compile("(?m)^( *(?:# |\"\"\"))(.+?)(?=(\"\"\")?$)");
+
+    private static final Pattern LINK = Pattern.compile("\\[([^\\]]*)]\\((?!http)[^)]*\\)");
+
+    private PythonProject() {}
+
+    /** Returns the contents of the files, by file name. */
+    public static Map<String, String> files(LabFiles lab, String kernel, LocalizedTexts texts) throws IOException {
+        String file = PythonSource.fileOf(kernel);
+        String language = texts.portuguese() ? "pt/" : "en/";
+        String starter = texts.portuguese() ? lab.read("pt/" + file).orElse(null) : null;
+        if (starter == null) {
+            starter = COMMENT.matcher(lab.text("en/" + file))
+                    .replaceAll(
+                            comment -> Matcher.quoteReplacement(comment.group(1) + texts.translate(comment.group(2))));
+        }
+        String manual =
+                Resources.text(PythonProject.class, texts.portuguese() ? "/labs/python.pt-BR.md" : "/labs/python.md");
+        Map<String, String> files = new LinkedHashMap<>();
+        files.put(file, starter);
+        files.put(
+                "README.md",
+                PythonWording.adaptPage(
+                        lab.text(language + "README.md").replace("src/main/java/" + kernel + ".java", file)));
+        files.put("PYTHON.md", LINK.matcher(manual).replaceAll("$1")); // the other pages are not in the project
+        files.put(Python.PACKAGE, Python.packageText());
+        return files;
+    }
+}

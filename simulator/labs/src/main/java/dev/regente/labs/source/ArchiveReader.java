@@ -1,0 +1,158 @@
+package dev.regente.labs.source;
+
+import java.io.BufferedInputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/**
+ * Reads the files in zip and tar archives. Each instance limits the total number of bytes that it unpacks, because a
+ * small archive can expand to terabytes (a zip bomb).
+ */
+public final class ArchiveReader {
+    static final long MAX_UNPACKED = 1_000_000_000;
+
+    /** The charset of file names in zip files that Windows creates in Western Europe and Brazil. */
+    private static final Charset WINDOWS_NAMES = Charset.forName("IBM850");
+
+    private long unpacked;
+
+    /** Receives the files of an archive. */
+    public interface Visitor {
+        /**
+         * Handles a file.
+         *
+         * @param path relative, with {@code /} between its parts, none of which is empty, {@code .} or {@code ..}
+         * @param content valid during this call
+         */
+        void file(String path, FileTime written, InputStream content) throws IOException;
+    }
+
+    static boolean isZip(String name) {
+        return name.toLowerCase(Locale.ROOT).endsWith(".zip");
+    }
+
+    /**
+     * Returns whether this is the name of a tar archive, including names like {@code work.tar (1).gz} that browsers
+     * give to a second download.
+     */
+    static boolean isTar(String name) {
+        return name.toLowerCase(Locale.ROOT).matches("(?s).*\\.(tar|tgz|tar[ (_-]{0,2}[0-9]{0,3}\\)?\\.gz)");
+    }
+
+    /**
+     * Visits the files of an archive. The format is detected from the content, not from the name.
+     *
+     * @throws IOException if it is damaged, empty or too large; the message has its name
+     */
+    public void read(String name, InputStream content, Visitor visitor) throws IOException {
+        int[] files = {0};
+        Visitor normalizing = (path, written, in) -> {
+            files[0]++;
+            String relative = Stream.of(path.split("[/\\\\]"))
+                    .filter(part -> !part.matches("\\.{0,2}"))
+                    .collect(Collectors.joining("/"));
+            if (!relative.isEmpty()) {
+                visitor.file(relative, written, in);
+            }
+        };
+        try {
+            InputStream in = new BufferedInputStream(content);
+            in.mark(TarReader.BLOCK);
+            byte[] firstBlock = in.readNBytes(TarReader.BLOCK);
+            in.reset();
+            if (firstBlock.length > 1 && firstBlock[0] == 0x1f && firstBlock[1] == (byte) 0x8b) {
+                try (InputStream plain = new GZIPInputStream(in)) {
+                    TarReader.read(limitSize(name, plain), normalizing);
+                }
+            } else if (TarReader.isHeader(firstBlock)) {
+                TarReader.read(limitSize(name, in), normalizing);
+            } else {
+                readZip(name, in, normalizing);
+            }
+        } catch (EOFException e) {
+            throw new IOException(name + " is cut off", e);
+        } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
+            if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
+                throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
+            }
+        }
+        if (files[0] == 0) {
+            throw new IOException(name + " is no " + (isTar(name) ? "tar" : "zip") + " file, or an empty one");
+        }
+    }
+
+    /** Reads a zip file through its central directory, because the header of an entry may omit the entry's size. */
+    private void readZip(String name, InputStream content, Visitor visitor) throws IOException {
+        Path copy = Files.createTempFile("regente-lab", ".zip");
+        try {
+            try (OutputStream out = Files.newOutputStream(copy)) {
+                limitSize(name, content).transferTo(out);
+            }
+            try (ZipFile zip =
+                    new ZipFile(copy.toFile(), hasUtf8Names(copy) ? StandardCharsets.UTF_8 : WINDOWS_NAMES)) {
+                List<? extends ZipEntry> entries = zip.stream()
+                        .filter(each -> !each.isDirectory() && !each.getName().endsWith("\\"))
+                        .limit(Sources.MAX_ENTRIES + 1)
+                        .toList();
+                for (ZipEntry entry : entries) {
+                    try (InputStream in = zip.getInputStream(entry)) {
+                        visitor.file(entry.getName(), entry.getLastModifiedTime(), in);
+                    }
+                }
+            }
+        } finally {
+            Files.delete(copy);
+        }
+    }
+
+    /**
+     * Returns whether all entry names are valid UTF-8. Many programs write UTF-8 names without setting the flag for it.
+     */
+    private static boolean hasUtf8Names(Path file) throws IOException {
+        try (ZipFile zip = new ZipFile(file.toFile(), StandardCharsets.UTF_8)) {
+            return zip.stream().limit(Sources.MAX_ENTRIES + 1).allMatch(entry -> !entry.getName()
+                    .isEmpty());
+        } catch (ZipException | IllegalArgumentException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Wraps a stream so that reading fails once this instance has unpacked more than {@link #MAX_UNPACKED} bytes.
+     * Closing the wrapper has no effect.
+     */
+    public InputStream limitSize(String name, InputStream in) {
+        return new InputStream() {
+            @Override
+            public int read() throws IOException {
+                byte[] one = new byte[1];
+                return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+            }
+
+            @Override
+            public int read(byte[] to, int offset, int length) throws IOException {
+                int read = in.read(to, offset, length);
+                unpacked += Math.max(0, read);
+                if (unpacked > MAX_UNPACKED) {
+                    throw new IOException(name + ": more than " + MAX_UNPACKED / 1_000_000 + " MB are no exercise");
+                }
+                return read;
+            }
+        };
+    }
+}

@@ -1,0 +1,60 @@
+package dev.regente.labs.source;
+
+import dev.regente.labs.text.LocalizedTexts;
+import dev.regente.sim.process.PythonImports;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A student's class in Python, with the files that it imports.
+ *
+ * @param files the source text by file name; the first file declares the class
+ */
+public record PythonProgram(String kernel, Map<String, String> files) {
+
+    /**
+     * Chooses the files of a submission in Python, by the rules of {@link SourceSelection}.
+     *
+     * @param starters the starter files that students were given
+     * @return null if the submission is in Java, or in neither language
+     * @throws UnusableSubmissionException if the class is missing, or there are several
+     */
+    public static PythonProgram find(
+            Sources sources, String kernel, List<? extends SourceFile> starters, LocalizedTexts texts)
+            throws UnusableSubmissionException {
+        List<SourceFile> found = new ArrayList<>(
+                sources.python().stream().filter(file -> file.declares(kernel)).toList());
+        if (found.isEmpty()) {
+            if (sources.files().isEmpty() && !sources.python().isEmpty()) {
+                throw UnusableSubmissionException.forReview(
+                        texts.format("no-class-in", kernel, SourceSelection.names(sources.python())));
+            }
+            return null;
+        }
+        sources.files().stream().filter(file -> file.types().contains(kernel)).forEach(found::add);
+        if (!(SourceSelection.chooseVersion(kernel, found, starters, texts) instanceof PythonSource main)) {
+            return null;
+        }
+        String name = main.name().substring(main.name().lastIndexOf('/') + 1);
+        // platforms rename submitted files, perhaps with the student's name
+        String module = name.matches("[\\p{L}_]{1,20}\\.py") ? name : PythonSource.fileOf(kernel);
+        return new PythonProgram(
+                kernel, PythonImports.of(module, main.text(), file -> readSibling(main, file, sources)));
+    }
+
+    /**
+     * Returns the text of a file in the main file's folder, even if a platform has prefixed its name, or null if there
+     * is none.
+     */
+    private static String readSibling(PythonSource main, String name, Sources sources) {
+        String folder = main.name().substring(0, main.name().lastIndexOf('/') + 1);
+        for (PythonSource file : sources.python()) {
+            boolean prefixed = file.name().matches("[^/]*(_assignsubmission_[a-z]+|_\\d+_\\d+)_" + name);
+            if (file.name().equals(folder + name) || (prefixed && folder.isEmpty())) {
+                return file.text();
+            }
+        }
+        return null;
+    }
+}

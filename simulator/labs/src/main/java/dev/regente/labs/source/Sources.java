@@ -1,0 +1,154 @@
+package dev.regente.labs.source;
+
+import dev.regente.labs.text.PlainText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Collects the Java and Python files of a submission from folders and archives, including nested archives. */
+public final class Sources {
+    public static final int MAX_ENTRIES = 20_000;
+
+    private static final int MAX_FILES = 500;
+    private static final int MAX_DEPTH = 3;
+    private static final int MAX_BYTES = 1_000_000;
+
+    private static final Pattern PYTHON_LIBRARY_FILE =
+            Pattern.compile("(^|[/_])regente\\.py$|(^|/)(site-packages|venv)/");
+
+    private final List<JavaSource> files = new ArrayList<>();
+    private final List<PythonSource> python = new ArrayList<>();
+    private final List<String> others = new ArrayList<>();
+    private final ArchiveReader archives = new ArchiveReader();
+    private final boolean opensTar;
+    private int bytes;
+    private int pythonBytes;
+    private int entries;
+
+    private Sources(boolean opensTar) {
+        this.opensTar = opensTar;
+    }
+
+    /**
+     * Reads all Java and Python files, ignoring the case of their extensions. Tar archives are opened only if there is
+     * no source file outside them, because next to a solution they are usually backups.
+     *
+     * @throws IOException if one cannot be read, or there are too many; the message says which
+     */
+    public static Sources of(List<Path> paths) throws IOException {
+        Sources sources = of(paths, false);
+        return sources.all().isEmpty() && sources.others.stream().anyMatch(ArchiveReader::isTar)
+                ? of(paths, true)
+                : sources;
+    }
+
+    private static Sources of(List<Path> paths, boolean opensTar) throws IOException {
+        Sources sources = new Sources(opensTar);
+        for (Path path : paths) {
+            sources.add(path);
+        }
+        return sources;
+    }
+
+    /** The Java files. */
+    public List<JavaSource> files() {
+        return files;
+    }
+
+    /** The Python files, without the package that comes with a lab, and without installed libraries. */
+    public List<PythonSource> python() {
+        return python;
+    }
+
+    /** The Java and the Python files. */
+    public List<SourceFile> all() {
+        List<SourceFile> all = new ArrayList<>(files);
+        all.addAll(python);
+        return all;
+    }
+
+    /** Returns the names of the files that were not read, such as documents, images and {@code .rar} archives. */
+    public List<String> others() {
+        return others;
+    }
+
+    private void add(Path path) throws IOException {
+        if (!Files.isDirectory(path)) {
+            addFile(path.getFileName().toString(), path);
+            return;
+        }
+        List<Path> found;
+        try (var all = Files.walk(path)) { // does not follow links, which could lead to other people's files
+            found = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .limit(MAX_ENTRIES + 1)
+                    .sorted()
+                    .toList();
+        }
+        for (Path file : found) {
+            addFile(path.relativize(file).toString().replace('\\', '/'), file);
+        }
+    }
+
+    private void addFile(String name, Path file) throws IOException {
+        try (InputStream content = Files.newInputStream(file)) {
+            addContent(name, content, 0);
+        }
+    }
+
+    private void addContent(String name, InputStream content, int depth) throws IOException {
+        String kind = name.toLowerCase(Locale.ROOT);
+        if (++entries > MAX_ENTRIES) {
+            throw new IOException("more than " + MAX_ENTRIES + " files are no exercise");
+        } else if (isMetadata(name)) {
+            return;
+        } else if (kind.endsWith(".java") || kind.endsWith(".java.txt")) {
+            addJava(name, content);
+        } else if ((kind.endsWith(".py") || kind.endsWith(".py.txt"))
+                && !PYTHON_LIBRARY_FILE.matcher(kind).find()) {
+            addPython(name, content);
+        } else if ((ArchiveReader.isZip(name) || (opensTar && ArchiveReader.isTar(name))) && depth < MAX_DEPTH) {
+            archives.read(name, content, (path, written, in) -> addContent(path, in, depth + 1));
+        } else {
+            others.add(name);
+        }
+    }
+
+    private void addJava(String name, InputStream content) throws IOException {
+        byte[] text = content.readNBytes(MAX_BYTES - bytes + 1);
+        bytes += text.length;
+        if (bytes > MAX_BYTES) {
+            throw new IOException(name + ": more than " + MAX_BYTES / 1_000_000 + " MB are no exercise");
+        } else if (files.size() == MAX_FILES) {
+            throw new IOException("more than " + MAX_FILES + " files are no exercise");
+        }
+        files.add(JavaSource.of(name, PlainText.decode(text)));
+    }
+
+    /**
+     * Adds a Python file. Files beyond the limits are skipped instead of rejected, so that scripts next to a Java
+     * solution cannot prevent its grading.
+     */
+    private void addPython(String name, InputStream content) throws IOException {
+        byte[] text = content.readNBytes(MAX_BYTES - pythonBytes + 1);
+        if (pythonBytes + text.length > MAX_BYTES || python.size() == MAX_FILES) {
+            others.add(name);
+        } else {
+            pythonBytes += text.length;
+            python.add(PythonSource.of(name, PlainText.decode(text)));
+        }
+    }
+
+    /** Whether a file is hidden, or one that macOS adds to archives. */
+    private static boolean isMetadata(String name) {
+        return name.startsWith("__MACOSX/")
+                || name.contains("/__MACOSX/")
+                || name.startsWith(".")
+                || name.contains("/.");
+    }
+}

@@ -1,0 +1,6 @@
+/**
+ * Finds a student's code among the submitted files. {@link dev.regente.labs.source.Sources} collects Java and Python
+ * files from folders and archives, and {@link dev.regente.labs.source.SourceSelection} chooses those that make up the
+ * solution. Nothing here compiles or runs them.
+ */
+package dev.regente.labs.source;

@@ -1,0 +1,64 @@
+package dev.regente.labs.submission;
+
+import dev.regente.labs.text.LocalizedTexts;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A deadline and the penalty for missing it.
+ *
+ * @param deadline null if there is none; the learning platform may still mark submissions as late
+ * @param percent the percentage of the points that is deducted, either once or per started day or hour
+ * @param unit the period for which the percentage is deducted; null for a one-time deduction
+ */
+public record LatePolicy(Instant deadline, int percent, ChronoUnit unit) {
+    private static final Pattern RULE = Pattern.compile("(\\d{1,3})%?(?:/(day|hour|dia|hora))?");
+
+    /**
+     * Reads a rule such as {@code 20%}, {@code 10%/day} or {@code 1%/hour}.
+     *
+     * @param rule null for no penalty
+     */
+    public static LatePolicy of(Instant deadline, String rule, LocalizedTexts texts) {
+        if (rule == null) {
+            return new LatePolicy(deadline, 0, null);
+        }
+        Matcher parts = RULE.matcher(rule.replace(" ", ""));
+        if (!parts.matches() || Integer.parseInt(parts.group(1)) > 100) {
+            throw new IllegalArgumentException(texts.format("no-rule", rule));
+        }
+        String unit = parts.group(2);
+        return new LatePolicy(
+                deadline,
+                Integer.parseInt(parts.group(1)),
+                unit == null ? null : unit.startsWith("d") ? ChronoUnit.DAYS : ChronoUnit.HOURS);
+    }
+
+    boolean isLate(Instant time) {
+        return deadline != null && time != null && time.isAfter(deadline);
+    }
+
+    /**
+     * Returns the percentage of the points that a late submission loses.
+     *
+     * @param time when it was handed in; null or before the deadline if only the platform knows that it is late
+     */
+    public int penalty(Instant time) {
+        return penalty(time, ZoneId.systemDefault());
+    }
+
+    /**
+     * Returns the penalty, counting calendar days in this zone. A day has 23 or 25 hours when daylight saving time
+     * changes.
+     */
+    public int penalty(Instant time, ZoneId zone) {
+        if (unit == null || !isLate(time)) {
+            return percent;
+        }
+        long units = 1 + unit.between(deadline.atZone(zone), time.minusNanos(1).atZone(zone));
+        return (int) Math.min(100, percent * units);
+    }
+}

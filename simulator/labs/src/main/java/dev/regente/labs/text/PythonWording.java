@@ -1,0 +1,40 @@
+package dev.regente.labs.text;
+
+import dev.regente.sim.files.Resources;
+import java.util.Arrays;
+import java.util.Iterator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Adapts the pages and hints of a lab, which are written for Java, to the names of Regente's Python package. */
+public final class PythonWording {
+    private static final String PAGE_NAMES = Resources.text(PythonWording.class, "/dev/regente/labs/python_names.txt");
+    private static final String HINT_NAMES = Resources.text(PythonWording.class, "/dev/regente/labs/python_hints.txt");
+
+    private PythonWording() {}
+
+    /** Returns a lab's instructions with Python names in place of Java names. */
+    public static String adaptPage(String page) {
+        return replace(page, PAGE_NAMES);
+    }
+
+    /** Returns a test's hint with Python names in place of Java names. */
+    public static String adaptHint(String hint) {
+        return replace(hint, HINT_NAMES);
+    }
+
+    /** Applies replacements that are listed as pairs of lines: the Java wording, then the Python wording. */
+    private static String replace(String text, String passages) {
+        String result = text;
+        Iterator<String> lines = passages.lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .iterator();
+        while (lines.hasNext()) {
+            String java =
+                    Arrays.stream(lines.next().split(" ")).map(Pattern::quote).collect(Collectors.joining("\\s+"));
+            result = result.replaceAll(java, Matcher.quoteReplacement(lines.next()));
+        }
+        return result;
+    }
+}

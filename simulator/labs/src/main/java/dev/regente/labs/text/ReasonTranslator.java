@@ -1,0 +1,123 @@
+package dev.regente.labs.text;
+
+import dev.regente.sim.files.Resources;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Translates the simulator's failure reasons into sentences for students, and the comments of starter classes into
+ * Portuguese. The sentence patterns are in {@code reasons_en.txt} and {@code reasons_pt.txt}.
+ */
+public final class ReasonTranslator {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d)}");
+    /** Matches a time in seconds. Digits beyond milliseconds are dropped for readability. */
+    private static final Pattern SECONDS = Pattern.compile("(\\d+)\\.(\\d{1,3})\\d*");
+
+    private static final int MAX_LENGTH = 2_000;
+    private static final ReasonTranslator ENGLISH = new ReasonTranslator("reasons_en.txt", ".");
+    private static final ReasonTranslator PORTUGUESE = new ReasonTranslator("reasons_pt.txt", ",");
+
+    private final List<Sentence> sentences;
+    private final String decimalSeparator;
+
+    /**
+     * A sentence with placeholders.
+     *
+     * @param english the texts before, between and after its placeholders
+     * @param placeholders the numbers of the placeholders in their order
+     */
+    private record Sentence(List<String> english, List<Integer> placeholders, String translation) {
+        static Sentence of(String english, String translation) {
+            List<Integer> placeholders = PLACEHOLDER
+                    .matcher(english)
+                    .results()
+                    .map(placeholder -> Integer.valueOf(placeholder.group(1)))
+                    .toList();
+            return new Sentence(List.of(PLACEHOLDER.split(english, -1)), placeholders, translation);
+        }
+
+        /**
+         * Returns the shortest possible value of each placeholder, or null if the reason does not match. It does not
+         * backtrack, because a reason may contain arbitrary text from a student.
+         */
+        List<String> match(String reason) {
+            String last = english.get(placeholders.size());
+            if (placeholders.isEmpty()) {
+                return reason.equals(last) ? List.of() : null;
+            } else if (!reason.startsWith(english.get(0)) || !reason.endsWith(last)) {
+                return null;
+            }
+            List<String> found = new ArrayList<>();
+            int from = english.get(0).length();
+            for (String text : english.subList(1, placeholders.size())) {
+                int next = reason.indexOf(text, from + 1);
+                if (next < 0) {
+                    return null;
+                }
+                found.add(reason.substring(from, next));
+                from = next + text.length();
+            }
+            int end = reason.length() - last.length();
+            if (end <= from) {
+                return null;
+            }
+            found.add(reason.substring(from, end));
+            return found;
+        }
+
+        String translate(List<String> found, ReasonTranslator language) {
+            return PLACEHOLDER
+                    .matcher(translation)
+                    .replaceAll(placeholder -> Matcher.quoteReplacement(language.translate(
+                            found.get(placeholders.indexOf(Integer.valueOf(placeholder.group(1)))))));
+        }
+    }
+
+    private ReasonTranslator(String file, String decimalSeparator) {
+        this.sentences = read(file);
+        this.decimalSeparator = decimalSeparator;
+    }
+
+    /** Returns a reason without the notation of scenarios. Unknown texts stay as they are. */
+    static String inEnglish(String reason) {
+        return ENGLISH.translate(reason);
+    }
+
+    /** Returns a reason in Portuguese. Unknown texts, such as names and messages of Java, stay as they are. */
+    public static String inPortuguese(String reason) {
+        return PORTUGUESE.translate(reason);
+    }
+
+    private String translate(String reason) {
+        if (reason.length() > MAX_LENGTH) {
+            return reason;
+        }
+        Matcher seconds = SECONDS.matcher(reason);
+        if (seconds.matches()) {
+            return seconds.group(1) + decimalSeparator + seconds.group(2);
+        }
+        for (Sentence sentence : sentences) {
+            List<String> found = sentence.match(reason);
+            if (found != null) {
+                return sentence.translate(found, this);
+            }
+        }
+        return reason;
+    }
+
+    private static List<Sentence> read(String file) {
+        List<Sentence> sentences = new ArrayList<>();
+        Iterator<String> lines = Resources.text(ReasonTranslator.class, "/dev/regente/labs/" + file)
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("#"))
+                .iterator();
+        while (lines.hasNext()) {
+            sentences.add(Sentence.of(lines.next(), lines.next()));
+        }
+
+        return List.copyOf(sentences);
+    }
+}
