@@ -18,10 +18,10 @@ final class CopyCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "LAB",
-            description = "Its name (see lab list), or a directory with a lab.yaml.")
+            description = "The name of a lab (see lab list), or a directory with a lab.yaml.")
     private String name;
 
-    @Parameters(index = "1", paramLabel = "DIR", description = "Where the copy goes.")
+    @Parameters(index = "1", paramLabel = "DIR", description = "The directory to copy the lab into.")
     private Path to;
 
     @Override

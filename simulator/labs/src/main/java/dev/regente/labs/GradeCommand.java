@@ -41,13 +41,13 @@ import picocli.CommandLine.Parameters;
         name = "grade",
         header = "Grades a folder of submissions.",
         description =
-                "Grades a folder of submissions on all processors. A second call goes on where the first one ended.")
+                "Grades a folder of submissions on all processors. A second run reuses the results of unchanged submissions.")
 final class GradeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "DIR",
             description =
-                    "The submissions, as a folder or zip file: from Moodle, Canvas or Gradescope, or one for each student.")
+                    "A folder or zip file exported from Moodle, Canvas or Gradescope, or with one folder or file per student.")
     private Path submissions;
 
     @Option(
@@ -57,13 +57,16 @@ final class GradeCommand extends LabCommand.Base {
             description = "A lab's name, or a directory with a lab.yaml.")
     private String lab;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where grades and pages go (grades).")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "The directory for grades and feedback pages (default: grades).")
     private Path target = Path.of("grades");
 
     @Option(
             names = "--sheet",
             paramLabel = "FILE",
-            description = "A grade sheet to fill in: of Moodle, Canvas or others.")
+            description = "A CSV grade sheet to fill in, from Moodle, Canvas or another platform.")
     private Path sheet;
 
     @Option(
@@ -75,38 +78,38 @@ final class GradeCommand extends LabCommand.Base {
     @Option(
             names = "--column",
             paramLabel = "NAME",
-            description = "The column for the points, such as the name of the assignment (Grade).")
+            description = "The sheet's column for the points, such as the name of the assignment (default: Grade).")
     private String column;
 
     @Option(
             names = "--deadline",
             paramLabel = "TIME",
-            description = "Marks newer submissions as late, like 2027-03-31T23:59.")
+            description = "Marks submissions after this time as late, such as 2027-03-31T23:59.")
     private LocalDateTime deadline;
 
     @Option(
             names = "--late",
             paramLabel = "RULE",
-            description = "What a late submission loses: 20%%, 10%%/day or 1%%/hour (nothing).")
+            description = "The penalty for a late submission, such as 20%%, 10%%/day or 1%%/hour (default: none).")
     private String lateRule;
 
     @Option(
             names = "--weights",
             paramLabel = "TEST=POINTS",
             split = ",",
-            description = "Other points for some tests than the lab gives, like 4=30,6=0.")
+            description = "Overrides the points of some tests, such as 4=30,6=0.")
     private Map<Integer, Integer> weights = new LinkedHashMap<>();
 
     @Option(
             names = "--secret",
             paramLabel = "FILE",
-            description = "Draws the seeds of the hidden tests from this file's content.")
+            description = "Derives the seeds of the hidden tests from this file's content.")
     private Path secret;
 
     @Option(
             names = "--only",
             paramLabel = "NAME",
-            description = "Grades this student's submission again, and no other (a number, a name or a part of it).")
+            description = "Regrades only this student's submission. Give an id, a name or part of a name.")
     private String only;
 
     @Option(
@@ -114,19 +117,20 @@ final class GradeCommand extends LabCommand.Base {
             paramLabel = "PERCENT",
             defaultValue = "70",
             description =
-                    "Lists submissions that are alike, or like a published solution, to at least this percentage (70).")
+                    "Lists submissions that share at least this percentage of their code with another submission or a published solution (default: 70).")
     private int minSimilarityPercent;
 
     @Option(
             names = "--most",
             paramLabel = "SECONDS",
             defaultValue = "600",
-            description = "Seconds after which a submission that hangs is ended, and not graded (600).")
+            description = "The time limit after which a submission is killed and left ungraded (default: 600).")
     private long maxSeconds;
 
     @Option(
             names = "--python-without-sandbox",
-            description = "Runs submissions in Python also on a system without a sandbox, with all your rights.")
+            description =
+                    "Runs Python submissions even if this system has no sandbox. They then have all your permissions.")
     private boolean trustsPython;
 
     /** The ids of the submissions that {@code --only} selects. */

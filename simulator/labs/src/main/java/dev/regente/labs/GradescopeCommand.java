@@ -30,16 +30,21 @@ final class GradescopeCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "LAB",
-            description = "Its name (see lab list), or a directory with a lab.yaml.")
+            description = "The name of a lab (see lab list), or a directory with a lab.yaml.")
     private String name;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "ZIP", description = "The file to write (autograder.zip).")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "ZIP",
+            description = "The file to write (default: autograder.zip).")
     private Path target = Path.of("autograder.zip");
 
     @Option(
             names = "--secret",
             paramLabel = "FILE",
-            description = "Draws the seeds of the hidden tests from this file's content, as lab grade does (random).")
+            description =
+                    "Derives the seeds of the hidden tests from this file's content, as lab grade does (default: a random secret).")
     private Path secret;
 
     @Override

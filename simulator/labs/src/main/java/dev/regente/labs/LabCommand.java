@@ -22,7 +22,7 @@ import picocli.CommandLine.Spec;
 /** {@code lab}: the commands that create, test and grade programming assignments. */
 @Command(
         name = "lab",
-        description = "Makes, tests and grades assignments: elections that students write.",
+        description = "Creates, tests and grades assignments in which students implement elections.",
         mixinStandardHelpOptions = true,
         subcommands = {
             NewCommand.class,
@@ -53,7 +53,10 @@ public final class LabCommand implements Callable<Integer> {
     /** The option and the error handling that all commands share. */
     @Command(mixinStandardHelpOptions = true)
     abstract static class Base implements Callable<Integer> {
-        @Option(names = "--lang", paramLabel = "en|pt", description = "The language (that of the system).")
+        @Option(
+                names = "--lang",
+                paramLabel = "en|pt",
+                description = "The language of the output (default: the system's).")
         private String language;
 
         @Spec

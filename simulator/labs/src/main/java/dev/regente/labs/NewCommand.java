@@ -38,21 +38,21 @@ final class NewCommand extends LabCommand.Base {
     @Parameters(
             index = "0",
             paramLabel = "LAB",
-            description = "Its name (see lab list), or a directory with a lab.yaml.")
+            description = "The name of a lab (see lab list), or a directory with a lab.yaml.")
     private String name;
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "DIR",
-            description = "Where the project goes (the lab's name).")
+            description = "The directory of the new project (default: the lab's name).")
     private Path directory;
 
     @Option(
             names = "--classroom",
             paramLabel = "URL",
             description =
-                    "Also writes a GitHub Actions workflow that tests each push, and downloads Regente's tar.gz from here.")
+                    "Also writes a GitHub Actions workflow that tests each push. It downloads Regente's tar.gz from this URL.")
     private String archiveUrl;
 
     /** The languages in which students write. */
@@ -65,7 +65,7 @@ final class NewCommand extends LabCommand.Base {
             names = "--language",
             paramLabel = "java|python",
             defaultValue = "java",
-            description = "The programming language (java).")
+            description = "The programming language (default: java).")
     private Language programmingLanguage;
 
     @Override

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
             "",
             "On one machine: regente lab node --id 1, and --id 2 and --id 3 in two more terminals.",
             "On several: make a key with regente key FILE, and give all nodes the same --peers and --key.",
-            "In the lab log, each line that you type on the leader is a sale."
+            "In the lab named log, each line that you type on the leader is sent as a sale."
         })
 final class NodeCommand extends LabCommand.Base {
     private static final int MAX_NODES = 64;
@@ -60,7 +60,11 @@ final class NodeCommand extends LabCommand.Base {
      */
     private static final long WAIT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "The project (here).")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "The project directory (default: the current directory).")
     private Path project = Path.of(".");
 
     @Option(names = "--id", required = true, paramLabel = "N", description = "The number of this node.")
@@ -70,19 +74,26 @@ final class NodeCommand extends LabCommand.Base {
             names = "--peers",
             paramLabel = "1=HOST:PORT,...",
             defaultValue = "1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103",
-            description = "All nodes with this one, the same text on each (three on this machine, from port 7101).")
+            description =
+                    "The addresses of all nodes, including this one; use the same list on every node (default: three nodes on this machine, from port 7101).")
     private String peers;
 
-    @Option(names = "--bind", paramLabel = "HOST:PORT", description = "Where to listen (its address in --peers).")
+    @Option(
+            names = "--bind",
+            paramLabel = "HOST:PORT",
+            description = "The address to listen on (default: this node's address in --peers).")
     private String bind;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The disk of this node (.nodes/ID in the project).")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data directory of this node (default: .nodes/ID in the project).")
     private Path data;
 
     @Option(names = "--key", paramLabel = "FILE", description = "The key that all nodes share, made by regente key.")
     private Path key;
 
-    @Option(names = "--insecure", description = "Let traffic leave this machine without a key.")
+    @Option(names = "--insecure", description = "Allow connections to other machines without a key.")
     private boolean insecure;
 
     @Option(

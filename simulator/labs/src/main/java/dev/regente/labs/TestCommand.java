@@ -22,12 +22,16 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "test",
         header = "Tests your solution and shows its points.",
-        description = "Tests a project that lab new made, and says what passed, with points.")
+        description = "Tests a project created by lab new, and shows the result and the points of each test.")
 final class TestCommand extends LabCommand.Base {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "DIR", description = "The project (here).")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "The project directory (default: the current directory).")
     private Path project = Path.of(".");
 
-    @Option(names = "--test", paramLabel = "N", description = "This test alone.")
+    @Option(names = "--test", paramLabel = "N", description = "Runs only the test with this number.")
     private int only;
 
     @Option(

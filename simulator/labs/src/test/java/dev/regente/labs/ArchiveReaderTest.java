@@ -129,9 +129,10 @@ class ArchiveReaderTest {
     @Test
     void damagedTarIsNamed() throws IOException {
         byte[] whole = gzip(tar("Ring.java", '0', SOURCE));
-        assertThatThrownBy(() -> sources("t.tgz", Arrays.copyOf(whole, 40))).hasMessage("t.tgz is cut off");
+        assertThatThrownBy(() -> sources("t.tgz", Arrays.copyOf(whole, 40)))
+                .hasMessage("t.tgz is incomplete: the archive ends too early");
         assertThatThrownBy(() -> sources("t.tgz", gzip(SOURCE))).hasMessageStartingWith("t.tgz cannot be unpacked");
-        assertThatThrownBy(() -> sources("t.tgz", SOURCE)).hasMessageStartingWith("t.tgz is no tar file");
+        assertThatThrownBy(() -> sources("t.tgz", SOURCE)).hasMessageStartingWith("t.tgz is not a tar file");
     }
 
     @Test
@@ -149,7 +150,7 @@ class ArchiveReaderTest {
         };
         assertThatThrownBy(() ->
                         new ArchiveReader().limitSize("t.tgz", endless).transferTo(OutputStream.nullOutputStream()))
-                .hasMessage("t.tgz: more than 1000 MB are no exercise");
+                .hasMessage("t.tgz: the submission is larger than 1000 MB");
     }
 
     @ParameterizedTest
@@ -191,6 +192,6 @@ class ArchiveReaderTest {
     void downloadThatCannotBeReadSaysWhatToDo() throws IOException {
         Path file = Files.write(directory.resolve("all.rar"), SOURCE);
         assertThatThrownBy(() -> SubmissionDownload.open(file, WORDS))
-                .hasMessageContainingAll("all.rar is no zip file", "Unpack the download");
+                .hasMessageContainingAll("all.rar is not a zip file", "Unpack the download");
     }
 }

@@ -126,7 +126,7 @@ class GradeCommandIT {
                 .contains("ana,ana,100,,,", "bia,bia,,", "bia.rar", "caio,caio,,", "Ring.java, v2/Ring.java");
         assertThat(directory.resolve("out/feedback/ana-ana.html"))
                 .content()
-                .contains("Ring, line", "prints. That costs no points");
+                .contains("Ring, line", "prints to the console. This costs no points");
 
         Path result = directory.resolve("out/results/ana-ana.json");
         String known = Files.readString(result).replace("\"reason\":null", "\"reason\":\"kept\"");
@@ -168,7 +168,7 @@ class GradeCommandIT {
         assertThat(err.toString()).doesNotContain("date in the grade sheet");
         assertThat(grade(late[0], late[1], late[2], late[3])).isZero();
         assertThat(directory.resolve("out/grades.csv")).content().contains("1,Ana,100,", "2,Bia,100,");
-        assertThat(err.toString()).containsOnlyOnce("2 of 2 submissions have no date in the grade sheet");
+        assertThat(err.toString()).containsOnlyOnce("2 of 2 submissions have no readable date in the grade sheet");
     }
 
     @Test
@@ -177,7 +177,7 @@ class GradeCommandIT {
         assertThat(grade("--most", "3")).isEqualTo(1);
         assertThat(directory.resolve("out/grades.csv"))
                 .content()
-                .contains("eva,eva,,,not graded: it did not end in time");
+                .contains("eva,eva,,,not graded: the submission exceeded the time limit");
     }
 
     /** Returns the events in a page that shows a run. */
@@ -251,6 +251,6 @@ class GradeCommandIT {
         assertThat(out.toString()).contains("Aviso: ao salvar e restaurar o estado, perde-se sent.");
         assertThat(run("new", lab, project.toString())).isEqualTo(2);
         assertThat(run("test", directory.toString())).isEqualTo(2);
-        assertThat(err.toString()).contains("is no project that regente lab new made");
+        assertThat(err.toString()).contains("is not a project created by regente lab new");
     }
 }

@@ -273,7 +273,7 @@ class HandedInFilesTest {
                 .hasMessageContaining("João Lima (79), Joana Reis (710)");
         for (String none : List.of("Bia", "", "7")) {
             assertThatThrownBy(() -> Submission.findByIdOrName(none, all, WORDS))
-                    .hasMessageContaining("no submission of \"" + none + "\"");
+                    .hasMessageContaining("No submission matches \"" + none + "\"");
         }
     }
 

@@ -155,7 +155,9 @@ class KernelProcessIT {
                 .singleElement()
                 .asString()
                 .startsWith("4 ")
-                .contains("it did not return within 5 s of processor time; it is at Ring.", "(Ring.java:");
+                .contains(
+                        "the submitted code did not return within 5 s of processor time; it is at Ring.",
+                        "(Ring.java:");
     }
 
     /** The search for forbidden calls is left out here, as if a class had deceived it. */

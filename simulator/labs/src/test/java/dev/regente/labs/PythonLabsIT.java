@@ -361,7 +361,7 @@ class PythonLabsIT {
                 .containsPattern("ana +100 of")
                 .containsPattern("caio +100 of")
                 .containsPattern("davi +0 of")
-                .contains("ana and bia are alike: 100 %");
+                .contains("ana and bia are similar: 100 % of the code matches");
         assertThat(directory.resolve("first/grades.csv"))
                 .content()
                 .contains("SyntaxError")

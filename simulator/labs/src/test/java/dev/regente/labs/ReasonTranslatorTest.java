@@ -112,11 +112,12 @@ class ReasonTranslatorTest {
             strings = {
                 "event-limit at 0.100 s: 100000 events and no end: is there a timer without delay?",
                 "a kernel did not return within 30 s, and there is no result: Ring on n1, event 0 at 0.0 s: Started; it is at Ring.on(Ring.java:9)",
-                "it did not end in time",
-                "its program ended: java.io.EOFException",
-                "Ring.zip is no zip file, or an empty one",
-                "Ring.zip: more than 5 MB are no exercise",
-                "there is no lab \"rign\", nor a directory of this name with a lab.yaml; there is [ring, bully]"
+                "successor-only at 0.100 s on n1: sends to n3, but may send only to its successor, n2",
+                "the submission exceeded the time limit",
+                "the submission's process exited unexpectedly: java.io.EOFException",
+                "Ring.zip is not a zip file, or is empty",
+                "Ring.zip: the submission is larger than 5 MB",
+                "unknown lab \"rign\": give a directory that contains a lab.yaml, or one of the bundled labs [ring, bully]"
             })
     void otherReasonsAreTranslated(String english) {
         assertPortuguese(PORTUGUESE.translate(english));

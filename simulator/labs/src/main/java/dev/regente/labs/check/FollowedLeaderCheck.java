@@ -107,12 +107,13 @@ public final class FollowedLeaderCheck implements Checker {
             view.leader = changed.leader();
         } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Suspected suspected) {
             if (view.suspectedSince.put(suspected.peer(), now) != null) {
-                return "suspects node " + suspected.peer().number() + " again, and has not trusted it in between";
+                return "suspects node " + suspected.peer().number()
+                        + " a second time without having trusted it in between";
             }
         } else if (rule == Rule.TRUSTED && notice instanceof ElectionNotice.Trusted trusted) {
             view.backSince.put(trusted.peer(), now);
             if (view.suspectedSince.remove(trusted.peer()) == null) {
-                return "trusts node " + trusted.peer().number() + " again, and has not suspected it";
+                return "trusts node " + trusted.peer().number() + " again without having suspected it";
             }
         }
         return null;
@@ -123,23 +124,29 @@ public final class FollowedLeaderCheck implements Checker {
         long now = world.now();
         if (leader == null) {
             boolean needsOne = rule == Rule.HEARD || rule == Rule.TRUSTED;
-            return needsOne && now - view.since > timeoutNanos + graceNanos ? "still follows nobody" : null;
+            return needsOne && now - view.since > timeoutNanos + graceNanos
+                    ? "still follows no leader after the timeout"
+                    : null;
         }
         String follows = "follows node " + leader.number();
         if (rule == Rule.LEADER) {
             return elected.contains(leader) ? null : follows + ", which has not been elected";
         } else if (rule == Rule.WINNER) {
             winner = winner == null ? leader : winner;
-            return leader.equals(winner) ? null : follows + ", and node " + winner.number() + " was followed before";
+            return leader.equals(winner)
+                    ? null
+                    : follows + ", but node " + winner.number() + " had already won the election";
         } else if (!leader.equals(node) && isAbsentPastGrace(view, leader, now)) {
-            return follows + (rule == Rule.HEARD ? ", which it does not hear" : ", which it suspects");
+            return follows + (rule == Rule.HEARD ? ", from which it receives no messages" : ", which it suspects");
         } else if (node.compareTo(leader) > 0) {
-            return follows + ", which is lower than itself";
+            return follows + ", whose id is lower than its own";
         }
         for (NodeId other : world.nodes()) {
             if (other.compareTo(leader) > 0 && isPresentPastGrace(view, other, now)) {
                 return follows
-                        + (rule == Rule.HEARD ? ", though it hears node " : ", though it trusts node ")
+                        + (rule == Rule.HEARD
+                                ? ", although it receives messages from the higher node "
+                                : ", although it trusts the higher node ")
                         + other.number();
             }
         }

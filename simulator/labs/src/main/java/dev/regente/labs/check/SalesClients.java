@@ -36,7 +36,8 @@ public final class SalesClients implements Checker {
         public static Order parse(String text) {
             Matcher parts = FORM.matcher(text);
             if (!parts.matches()) {
-                throw new IllegalArgumentException("a sale is written 2s, or 2s to 3, not \"" + text + "\"");
+                throw new IllegalArgumentException(
+                        "a sale must be a time (2s), or a time and a node (2s to 3), not \"" + text + "\"");
             }
             return new Order(
                     Units.nanos(parts.group(1)),

@@ -36,7 +36,7 @@ public final class SuccessorCheck implements Checker {
         for (Occurrence.Sent sent : occurrence.sent()) {
             NodeId successor = successors.getOrDefault(occurrence.node(), sent.to());
             if (!sent.to().equals(successor)) {
-                String detail = "sends to " + sent.to() + ", and knows only its successor, " + successor;
+                String detail = "sends to " + sent.to() + ", but may send only to its successor, " + successor;
                 world.violation("successor-only", occurrence.node(), detail);
             }
         }

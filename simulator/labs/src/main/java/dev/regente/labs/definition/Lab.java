@@ -183,8 +183,8 @@ public record Lab(
     public Lab withPoints(Map<Integer, Integer> points) {
         for (Map.Entry<Integer, Integer> each : points.entrySet()) {
             if (each.getKey() < 1 || each.getKey() > tests.size() || each.getValue() < 0) {
-                throw new ScenarioException("there is no test " + each.getKey() + " that could be worth "
-                        + each.getValue() + " points; there are " + tests.size());
+                throw new ScenarioException("invalid --weights entry " + each.getKey() + "=" + each.getValue()
+                        + ": the test must be from 1 to " + tests.size() + ", and the points must not be negative");
             }
         }
         return withTests(test -> test.with(test.hint(), points.getOrDefault(test.number(), test.points())));
@@ -241,12 +241,12 @@ public record Lab(
             }
         }
         if (tests.isEmpty()) {
-            throw new ScenarioException(location + ": there are no tests");
+            throw new ScenarioException(location + ": the lab must have at least one test");
         }
         String kernel = root.path("kernel").asText();
         if (!kernel.matches("[A-Z][A-Za-z0-9]*")) {
             throw new ScenarioException(
-                    location + ": kernel is the name of a class, such as Ring, not \"" + kernel + "\"");
+                    location + ": kernel must be the name of a class, such as Ring, not \"" + kernel + "\"");
         }
         String knows = root.path("knows").asText("all");
         String follows = requireOneOf(
@@ -269,7 +269,7 @@ public record Lab(
         List<Fixed> fixed = new ArrayList<>();
         if (node.has("fixed") && !node.get("fixed").isArray()) {
             throw new ScenarioException(
-                    location + ": fixed is a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
+                    location + ": fixed must be a list, such as [a.yaml, { scenario: b.yaml, sales: [1s] }]");
         }
         for (JsonNode run : node.path("fixed")) {
             checkKeys(location + ", fixed", run, Set.of("scenario", "set", "sales"));
@@ -278,7 +278,7 @@ public record Lab(
         }
         int runs = node.path("runs").asInt(node.has("search") ? 1 : 20);
         if (runs < 1 || runs > MAX_RUNS) {
-            throw new ScenarioException(location + ": runs is from 1 to " + MAX_RUNS + ", not " + runs);
+            throw new ScenarioException(location + ": runs must be from 1 to " + MAX_RUNS + ", not " + runs);
         }
         String leader = node.path("leader").asText("");
         return new Test(
@@ -334,8 +334,8 @@ public record Lab(
 
     private static List<String> parseSales(String location, JsonNode node) {
         if (!node.isMissingNode() && (!node.isArray() || node.size() > Ledger.MAX_SALES)) {
-            throw new ScenarioException(
-                    location + ": sales is a list of at most " + Ledger.MAX_SALES + " times, such as [1s, 2s to 3]");
+            throw new ScenarioException(location + ": sales must be a list of at most " + Ledger.MAX_SALES
+                    + " times, such as [1s, 2s to 3]");
         }
         List<String> sales = new ArrayList<>();
         node.forEach(each -> sales.add(each.asText()));
@@ -350,8 +350,8 @@ public record Lab(
     private static Search parseSearch(String location, JsonNode node) {
         long states = node.path("states").asLong();
         if (states < 1 || states > MAX_STATES) {
-            throw new ScenarioException(location + ": a search has from 1 to " + MAX_STATES
-                    + " states, such as { states: 20000, timers: 2 }");
+            throw new ScenarioException(location + ": a search must have from 1 to " + MAX_STATES
+                    + " states, as in { states: 20000, timers: 2 }");
         }
         List<String> bounds = new ArrayList<>();
         node.fieldNames().forEachRemaining(key -> {
@@ -374,13 +374,14 @@ public record Lab(
         } else if (text.path("en").isTextual() && text.path("pt").isTextual()) {
             return new Text(text.get("en").asText(), text.get("pt").asText());
         }
-        throw new ScenarioException(location + ": " + key + " is a text, or { en: ..., pt: ... }");
+        throw new ScenarioException(
+                location + ": " + key + " must be a text, or one for each language: { en: ..., pt: ... }");
     }
 
     private static String requireOneOf(String location, String key, String value, String... allowed) {
         if (!List.of(allowed).contains(value)) {
             throw new ScenarioException(
-                    location + ": " + key + " is one of " + List.of(allowed) + ", not \"" + value + "\"");
+                    location + ": " + key + " must be one of " + List.of(allowed) + ", not \"" + value + "\"");
         }
         return value;
     }
@@ -389,7 +390,7 @@ public record Lab(
         for (Iterator<String> names = node.fieldNames(); names.hasNext(); ) {
             String name = names.next();
             if (!keys.contains(name)) {
-                throw new ScenarioException(location + ": there is no key \"" + name + "\"; there is "
+                throw new ScenarioException(location + ": unknown key \"" + name + "\"; the valid keys are "
                         + keys.stream().sorted().toList());
             }
         }

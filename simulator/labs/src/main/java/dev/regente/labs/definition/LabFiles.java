@@ -44,8 +44,8 @@ public record LabFiles(String name, Path directory) {
         }
         Path directory = Path.of(nameOrDirectory).toAbsolutePath().normalize();
         if (!Files.exists(directory.resolve("lab.yaml"))) {
-            throw new ScenarioException("there is no lab \"" + nameOrDirectory
-                    + "\", nor a directory of this name with a lab.yaml; there is " + BUNDLED);
+            throw new ScenarioException("unknown lab \"" + nameOrDirectory
+                    + "\": give a directory that contains a lab.yaml, or one of the bundled labs " + BUNDLED);
         }
         return new LabFiles(directory.getFileName().toString(), directory);
     }

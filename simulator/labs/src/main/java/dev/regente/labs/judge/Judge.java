@@ -185,21 +185,23 @@ public record Judge(Lab lab, KernelFactory kernels) {
         }
         Object leader = outcome.report().get("finalLeader");
         if (test.leader() != Lab.Leader.NOT_ASKED && leader == null) {
-            return "leader: the running nodes do not agree on one";
+            return "leader: the running nodes do not agree on a leader";
         }
         IntSummaryStatistics running = world.nodes().stream()
                 .filter(world::isUp)
                 .mapToInt(NodeId::number)
                 .summaryStatistics();
         if (test.leader() == Lab.Leader.HIGHEST && !leader.equals(running.getMax())) {
-            return "leader: node " + leader + " leads, and node " + running.getMax() + " is the highest that runs";
+            return "leader: node " + leader + " leads, but node " + running.getMax()
+                    + " is the running node with the highest id";
         }
         if (test.leader() == Lab.Leader.LOWEST && !leader.equals(running.getMin())) {
-            return "leader: node " + leader + " leads, and node " + running.getMin() + " is the lowest that runs";
+            return "leader: node " + leader + " leads, but node " + running.getMin()
+                    + " is the running node with the lowest id";
         }
         long sent = RunReport.count(outcome, Traffic.Count::sent, Purpose.ELECTION, Purpose.ANNOUNCE);
         if (test.messages() >= 0 && sent > test.messages()) {
-            return "messages: " + sent + " were sent, and " + test.messages() + " are enough";
+            return "messages: " + sent + " were sent, but the limit is " + test.messages();
         }
         // These labels mark the random draws of a timer with a range and of host.choose.
         if (test.draws()

@@ -74,11 +74,12 @@ final class SalesSearch {
                         + found.violation().detail();
             } else if (result.stopped().equals("memory ran out")) {
                 throw new OutOfMemoryError(
-                        "in the search of a test"); // a verdict must not depend on the machine's memory
+                        "The state search of a lab test ran out of memory"); // a verdict must not depend on the
+                                                                             // machine's memory
             }
         } catch (StudentException
                 | IllegalArgumentException e) { // thrown by a constructor, save(), restore() or startup
-            return "the search cannot go on: " + e.getMessage();
+            return "the search was aborted: " + e.getMessage();
         }
         return recorded ? null : "no node records a sale in any state of the search";
     }

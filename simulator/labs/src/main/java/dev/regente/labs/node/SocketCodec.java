@@ -34,7 +34,7 @@ public record SocketCodec(Function<Value, Object> reader) implements MessageCode
         try {
             return reader.apply(JsonValues.read(bytes));
         } catch (IllegalArgumentException e) {
-            throw new MalformedMessage("it is no message of this class");
+            throw new MalformedMessage("the received message matches no message type of this solution");
         }
     }
 }

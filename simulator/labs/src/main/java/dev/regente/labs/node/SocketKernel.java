@@ -118,12 +118,12 @@ public final class SocketKernel implements Kernel<Object> {
 
     @Override
     public Value save() {
-        throw new UnsupportedOperationException("a real node is never saved");
+        throw new UnsupportedOperationException("save() is supported only in the simulator, not on a real node");
     }
 
     @Override
     public void restore(Value state) {
-        throw new UnsupportedOperationException("a real node is never restored");
+        throw new UnsupportedOperationException("restore() is supported only in the simulator, not on a real node");
     }
 
     /**

@@ -92,13 +92,15 @@ public final class ChildJvm implements AutoCloseable {
             Thread.currentThread().interrupt();
         }
         return timedOut
-                ? new UnfinishedRunException("it did not end in time", UnfinishedRunException.End.TIMEOUT)
+                ? new UnfinishedRunException(
+                        "the submission exceeded the time limit", UnfinishedRunException.End.TIMEOUT)
                 : unexpectedExit(cause);
     }
 
     /** Returns the exception for a process that exited by itself or did not start. */
     static UnfinishedRunException unexpectedExit(IOException cause) {
-        return new UnfinishedRunException("its program ended: " + cause, UnfinishedRunException.End.OTHER);
+        return new UnfinishedRunException(
+                "the submission's process exited unexpectedly: " + cause, UnfinishedRunException.End.OTHER);
     }
 
     @Override

@@ -65,7 +65,7 @@ final class CpuTimeWatchdog extends TimerTask {
             usedBefore = used;
         } else if (used - usedBefore > TimeUnit.SECONDS.toNanos(maxSeconds)) {
             StackTraceElement[] line = StudentException.findStudentFrame(worker.getStackTrace());
-            report.print("it did not return within " + maxSeconds + " s of processor time"
+            report.print("the submitted code did not return within " + maxSeconds + " s of processor time"
                     + (line.length == 0 ? "" : "; it is at " + line[0]));
             report.flush();
             Runtime.getRuntime().halt(EXCEEDED);

@@ -72,7 +72,7 @@ final class KernelMain {
                     runIgnoringFailure(() -> kernel.restore(state));
                 }
                 case SIMULATE -> simulateLocally();
-                default -> throw Wire.protocolError("not a request: " + request);
+                default -> throw Wire.protocolError("Expected a request from the grader but got " + request);
             }
             wire.flush();
         }
@@ -204,7 +204,7 @@ final class KernelMain {
             case "up" -> new Event.LinkUp<>(NodeId.of(wire.readInt()));
             case "down" -> new Event.LinkDown<>(NodeId.of(wire.readInt()));
             case "sale" -> new Event.Asked<>(new Sale(wire.readString().intern()));
-            default -> throw Wire.protocolError("unknown: " + kind);
+            default -> throw Wire.protocolError("Received an unknown event type: " + kind);
         };
     }
 }

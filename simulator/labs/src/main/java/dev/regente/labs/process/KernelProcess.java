@@ -171,7 +171,8 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                         wire.readInt(), wire.readString(), wire.readEnum(CountedMessage.Purpose.class), wire.readInt());
                 if (host != null) {
                     if (sent > MAX_SENT) {
-                        throw new IllegalStateException("more than " + MAX_SENT + " messages in one run");
+                        throw new IllegalStateException(
+                                "the nodes sent more than " + MAX_SENT + " messages in one run");
                     }
                     host.send(NodeId.of(to), message);
                 }
@@ -212,7 +213,7 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                     host.explain(Explanation.of(key));
                 }
             }
-            default -> throw Wire.protocolError("not an effect: " + op);
+            default -> throw Wire.protocolError("Expected an effect from the submission's JVM but got " + op);
         }
     }
 
@@ -281,9 +282,9 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
                 throw readException();
             } else if (op == Opcode.END) {
                 ended = true;
-                throw new StudentException("its run ended before");
+                throw new StudentException("the submission's process ended the run earlier than the grader expected");
             } else if (op != Opcode.CALL || wire.readInt() != number || wire.readLong() != now) {
-                throw Wire.protocolError("its run was another one");
+                throw Wire.protocolError("the submission's process reported an event that the grader did not expect");
             }
         }
 
@@ -312,7 +313,9 @@ public final class KernelProcess implements KernelFactory, AutoCloseable {
             } else if (event instanceof Event.Asked<Sent> asked && asked.ask() instanceof Sale sale) {
                 wire.writeString("sale").writeString(sale.id());
             } else {
-                throw new IllegalArgumentException("labs ask kernels only for sales: " + event);
+                throw new IllegalArgumentException(
+                        "Cannot send this event to a student's kernel, because labs support only sale requests: "
+                                + event);
             }
         }
 

@@ -61,7 +61,7 @@ final class NoticeCodec {
             case "suspected" -> new ElectionNotice.Suspected(NodeId.of(wire.readInt()), wire.readString());
             case "trusted" -> new ElectionNotice.Trusted(NodeId.of(wire.readInt()));
             case "recorded" -> new Sale.Recorded(wire.readString());
-            default -> throw Wire.protocolError("unknown: " + kind);
+            default -> throw Wire.protocolError("Received an unknown notice type: " + kind);
         };
     }
 }

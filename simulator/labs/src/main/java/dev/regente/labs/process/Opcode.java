@@ -37,7 +37,7 @@ enum Opcode {
     void expect(Wire wire) {
         Opcode found = read(wire);
         if (found != this) {
-            throw Wire.protocolError(found + " in place of " + this);
+            throw Wire.protocolError("Expected opcode " + this + " but got " + found);
         }
     }
 }

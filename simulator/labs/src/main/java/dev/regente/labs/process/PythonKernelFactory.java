@@ -125,7 +125,8 @@ public final class PythonKernelFactory implements KernelFactory, AutoCloseable {
 
     private UnfinishedRunException unfinished(String reason) {
         return timedOut
-                ? new UnfinishedRunException("it did not end in time", UnfinishedRunException.End.TIMEOUT)
+                ? new UnfinishedRunException(
+                        "the submission exceeded the time limit", UnfinishedRunException.End.TIMEOUT)
                 : new UnfinishedRunException(reason, UnfinishedRunException.End.OTHER);
     }
 

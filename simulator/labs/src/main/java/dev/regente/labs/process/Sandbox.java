@@ -189,7 +189,7 @@ public final class Sandbox implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        return "unshare: timeout";
+        return "unshare did not finish within " + PROBE_SECONDS + " s";
     }
 
     @Override

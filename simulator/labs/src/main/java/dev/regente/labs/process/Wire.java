@@ -78,7 +78,7 @@ final class Wire {
         try {
             int count = in.read(received);
             if (count <= 0) {
-                throw new EOFException("no more data");
+                throw new EOFException("The other JVM closed the connection");
             }
             next = 0;
             end = count;
@@ -122,13 +122,13 @@ final class Wire {
                 return (value >>> 1) ^ -(value & 1);
             }
         }
-        throw protocolError("an integer of more than ten bytes");
+        throw protocolError("Received a variable-length integer of more than ten bytes");
     }
 
     int readInt() {
         long value = readLong();
         if (value != (int) value) {
-            throw protocolError(value + " is too large");
+            throw protocolError("Expected a 32-bit integer but received " + value);
         }
         return (int) value;
     }
@@ -156,7 +156,7 @@ final class Wire {
     String readString() {
         int known = readInt();
         if (known < 0 || known > receivedStrings.size()) {
-            throw protocolError("there is no text " + known);
+            throw protocolError("Received a reference to the unknown cached string " + known);
         } else if (known > 0) {
             return receivedStrings.get(known - 1);
         }
@@ -176,13 +176,14 @@ final class Wire {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {
-            throw protocolError("there is no " + type.getSimpleName() + " " + PlainText.truncate(name));
+            throw protocolError(
+                    "Received an unknown constant of " + type.getSimpleName() + ": " + PlainText.truncate(name));
         }
     }
 
     Wire writeBytes(byte[] bytes) {
         if (bytes.length > MAX_BYTES) {
-            throw protocolError("more than " + MAX_BYTES + " bytes at a time");
+            throw protocolError("Cannot send " + bytes.length + " bytes at once; the limit is " + MAX_BYTES);
         }
         writeLong(bytes.length);
         for (byte octet : bytes) {
@@ -194,7 +195,7 @@ final class Wire {
     byte[] readBytes() {
         int length = readInt();
         if (length < 0 || length > MAX_BYTES) {
-            throw protocolError("a length of " + length);
+            throw protocolError("Expected a length from 0 to " + MAX_BYTES + " but received " + length);
         }
         byte[] bytes = new byte[length];
         for (int i = 0; i < length; i++) {
@@ -211,7 +212,7 @@ final class Wire {
         try {
             return ValueCodec.decode(readBytes());
         } catch (IllegalArgumentException e) {
-            throw protocolError("no value");
+            throw protocolError("Received bytes that are not an encoded value");
         }
     }
 

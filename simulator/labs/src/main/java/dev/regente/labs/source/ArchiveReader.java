@@ -85,14 +85,14 @@ public final class ArchiveReader {
                 readZip(name, in, normalizing);
             }
         } catch (EOFException e) {
-            throw new IOException(name + " is cut off", e);
+            throw new IOException(name + " is incomplete: the archive ends too early", e);
         } catch (ZipException | IllegalArgumentException e) { // a name that claims to be UTF-8 and is not
             if (!String.valueOf(e.getMessage()).matches("zip (END header not found|file is empty)")) {
                 throw new IOException(name + " cannot be unpacked: " + e.getMessage(), e);
             }
         }
         if (files[0] == 0) {
-            throw new IOException(name + " is no " + (isTar(name) ? "tar" : "zip") + " file, or an empty one");
+            throw new IOException(name + " is not a " + (isTar(name) ? "tar" : "zip") + " file, or is empty");
         }
     }
 
@@ -149,7 +149,7 @@ public final class ArchiveReader {
                 int read = in.read(to, offset, length);
                 unpacked += Math.max(0, read);
                 if (unpacked > MAX_UNPACKED) {
-                    throw new IOException(name + ": more than " + MAX_UNPACKED / 1_000_000 + " MB are no exercise");
+                    throw new IOException(name + ": the submission is larger than " + MAX_UNPACKED / 1_000_000 + " MB");
                 }
                 return read;
             }

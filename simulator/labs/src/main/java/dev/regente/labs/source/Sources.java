@@ -104,7 +104,7 @@ public final class Sources {
     private void addContent(String name, InputStream content, int depth) throws IOException {
         String kind = name.toLowerCase(Locale.ROOT);
         if (++entries > MAX_ENTRIES) {
-            throw new IOException("more than " + MAX_ENTRIES + " files are no exercise");
+            throw new IOException("the submission has more than " + MAX_ENTRIES + " files");
         } else if (isMetadata(name)) {
             return;
         } else if (kind.endsWith(".java") || kind.endsWith(".java.txt")) {
@@ -123,9 +123,9 @@ public final class Sources {
         byte[] text = content.readNBytes(MAX_BYTES - bytes + 1);
         bytes += text.length;
         if (bytes > MAX_BYTES) {
-            throw new IOException(name + ": more than " + MAX_BYTES / 1_000_000 + " MB are no exercise");
+            throw new IOException(name + ": the submission is larger than " + MAX_BYTES / 1_000_000 + " MB");
         } else if (files.size() == MAX_FILES) {
-            throw new IOException("more than " + MAX_FILES + " files are no exercise");
+            throw new IOException("the submission has more than " + MAX_FILES + " Java files");
         }
         files.add(JavaSource.of(name, PlainText.decode(text)));
     }

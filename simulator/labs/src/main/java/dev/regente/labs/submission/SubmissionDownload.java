@@ -54,7 +54,7 @@ public final class SubmissionDownload implements AutoCloseable {
 
     private void write(String path, FileTime written, InputStream content) throws IOException {
         if (++files > Sources.MAX_ENTRIES) {
-            throw new IOException("more than " + Sources.MAX_ENTRIES + " files are no exercise");
+            throw new IOException("the download has more than " + Sources.MAX_ENTRIES + " files");
         }
         Path file = resolve(path.replaceAll("[\\p{Cntrl}:*?\"<>|]", "_"));
         Files.createDirectories(file.getParent());
