@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The accounts and rules of the bank, inside one transaction. The client gives each operation an id. If a request is repeated
- * because its reply was lost, it gets the first reply again and nothing is changed.
+ * Implements the bank's accounts and rules within one transaction. The client gives each operation an id, so a request
+ * that is repeated after a lost reply gets the original result and changes nothing.
  */
 record Accounts(Sql db, Clock clock) {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -42,13 +42,13 @@ record Accounts(Sql db, Clock clock) {
     record Entry(Kind kind, long cents, String other, long balance, String at) {}
 
     /** Returns an account number; throws a {@link Refusal} if it is invalid. */
-    static String checkedNumber(String typed) {
+    static String validateNumber(String typed) {
         Refusal.unless(typed.matches("[0-9]{4,14}"), "400", "account.invalid");
         return typed;
     }
 
     /** Returns the name of an owner; throws a {@link Refusal} if it is invalid. */
-    static String checkedName(String typed) {
+    static String validateName(String typed) {
         Refusal.unless(typed.length() >= 2 && typed.length() <= 100, "400", "name.invalid");
         return typed;
     }
@@ -112,11 +112,11 @@ record Accounts(Sql db, Clock clock) {
     }
 
     /**
-     * Returns the result of an order that was executed before.
+     * Returns the result of an order that was already executed, or empty if the order is new.
      *
      * @throws Refusal if its id belongs to another operation
      */
-    Optional<Entry> earlierResult(Order order) {
+    Optional<Entry> findEarlierResult(Order order) {
         Optional<Entry> before =
                 entries("id = ?", order.account(), order.id()).stream().findFirst();
         before.ifPresent(entry -> Refusal.unless(
@@ -131,8 +131,8 @@ record Accounts(Sql db, Clock clock) {
 
     /** Executes an order, or returns its first result if it was executed before. */
     Entry execute(Order order, long dailyLimitCents) {
-        return earlierResult(order).orElseGet(() -> switch (order.kind()) {
-            case DEPOSITO -> book(order, order.cents());
+        return findEarlierResult(order).orElseGet(() -> switch (order.kind()) {
+            case DEPOSITO -> post(order, order.cents());
             case SAQUE -> withdraw(order, dailyLimitCents);
             case TRANSFERENCIA -> transfer(order);
             case RECEBIMENTO, TROCAR -> throw new IllegalArgumentException(order.kind() + " moves no money by itself");
@@ -141,9 +141,9 @@ record Accounts(Sql db, Clock clock) {
 
     /** Changes the password. This is an operation with an id like the others, though it moves no money. */
     Entry changePassword(Order order, String hash) {
-        return earlierResult(order).orElseGet(() -> {
+        return findEarlierResult(order).orElseGet(() -> {
             db.update("UPDATE accounts SET password = ? WHERE matricula = ?", hash, order.account());
-            return book(order, 0);
+            return post(order, 0);
         });
     }
 
@@ -154,25 +154,25 @@ record Accounts(Sql db, Clock clock) {
                 LocalDate.now(clock).toString());
         boolean allowed = today + order.cents() <= dailyLimitCents;
         Refusal.unless(allowed, "403", "limit", Money.display(dailyLimitCents - today));
-        return book(order, -order.cents());
+        return post(order, -order.cents());
     }
 
     private Entry transfer(Order order) {
         String receiver = order.other();
         Refusal.unless(!receiver.equals(order.account()), "400", "account.same");
         Refusal.unless(find(receiver).isPresent(), "404", "account.missing");
-        Entry sent = book(order, -order.cents());
-        String id = order.account() + "/" + order.id(); // with the slash, which no client can send
-        book(new Entry(Kind.RECEBIMENTO, order.cents(), order.account(), 0, ""), receiver, id, order.cents());
+        Entry sent = post(order, -order.cents());
+        String id = order.account() + "/" + order.id(); // client ids cannot contain a slash, so this id is unique
+        post(new Entry(Kind.RECEBIMENTO, order.cents(), order.account(), 0, ""), receiver, id, order.cents());
         return sent;
     }
 
-    private Entry book(Order order, long change) {
-        return book(new Entry(order.kind(), order.cents(), order.other(), 0, ""), order.account(), order.id(), change);
+    private Entry post(Order order, long change) {
+        return post(new Entry(order.kind(), order.cents(), order.other(), 0, ""), order.account(), order.id(), change);
     }
 
     /** Changes a balance and records the entry. */
-    private Entry book(Entry entry, String account, String id, long change) {
+    private Entry post(Entry entry, String account, String id, long change) {
         long before = balance(account);
         Refusal.unless(before + change >= 0, "402", "balance.low", Money.display(before));
         db.update("UPDATE accounts SET cents = ? WHERE matricula = ?", before + change, account);

@@ -55,14 +55,14 @@ public final class AtmClientCommand extends ClientCommand {
     }
 
     private void openAccount() throws IOException {
-        String number = dialog.ask(Accounts::checkedNumber, "ask.number.new");
-        String name = dialog.ask(Accounts::checkedName, "ask.name");
+        String number = dialog.ask(Accounts::validateNumber, "ask.number.new");
+        String name = dialog.ask(Accounts::validateName, "ask.name");
         show(
                 client.call("ABRIR", number, name, dialog.askNewPassword()),
                 reply -> dialog.showMessage("account.opened", number));
     }
 
-    /** Shows the last operation: a customer who has not seen its reply must not repeat it. */
+    /** Shows the last operation, so that a customer who missed its reply does not repeat it. */
     private void showLastOperation(Line reply) {
         if (reply.isOk() && reply.size() > 1) {
             dialog.showMessage("last." + reply.text(1), reply.text(2), Money.display(reply.text(3)), reply.text(4));
@@ -81,7 +81,7 @@ public final class AtmClientCommand extends ClientCommand {
     }
 
     private String askAmount() {
-        return dialog.ask(typed -> Money.text(Money.cents(typed)), "ask.amount");
+        return dialog.ask(typed -> Money.text(Money.parseCents(typed)), "ask.amount");
     }
 
     private void sendOperation(String verb) throws IOException {
@@ -89,11 +89,11 @@ public final class AtmClientCommand extends ClientCommand {
         send(Line.of(verb, UUID.randomUUID().toString(), amount), amount);
     }
 
-    /** Shows who gets the money, and asks, because a transfer cannot be taken back. */
+    /** Shows the recipient's name and asks for confirmation, because a transfer cannot be undone. */
     private void transfer() throws IOException {
-        String other = dialog.ask(Accounts::checkedNumber, "ask.other");
+        String other = dialog.ask(Accounts::validateNumber, "ask.other");
         Line owner = client.call("CONTA", other);
-        if (!owner.isOk() && !owner.isError("400")) { // an earlier version does not tell the name
+        if (!owner.isOk() && !owner.isError("400")) { // older servers do not support CONTA
             show(owner, reply -> {});
             return;
         }
@@ -104,7 +104,7 @@ public final class AtmClientCommand extends ClientCommand {
         }
     }
 
-    /** Sends an operation, which has a new id. If the request is repeated on its way, it is still executed only once. */
+    /** Sends an operation with a new id. The id ensures that it is executed only once, even if the client retries. */
     private void send(Line operation, String amount) throws IOException {
         show(client.call(operation), reply -> {
             dialog.showMessage("done." + operation.verb(), Money.display(amount));

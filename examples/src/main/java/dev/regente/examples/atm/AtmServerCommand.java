@@ -50,7 +50,7 @@ public final class AtmServerCommand extends ServerCommand {
 
     private long limit() {
         try {
-            return Money.cents(dailyLimit);
+            return Money.parseCents(dailyLimit);
         } catch (Refusal e) {
             throw new IllegalArgumentException("--daily-limit is an amount like 1000,00, not " + dailyLimit, e);
         }

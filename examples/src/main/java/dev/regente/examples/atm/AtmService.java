@@ -14,8 +14,8 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * The server of the cash machine. Only the server knows the balances and checks the rules, and only the elected node writes.
- * {@link ClusterNode#write} ensures the latter.
+ * The server side of the cash machine. It keeps the balances and enforces all rules. Every change goes through
+ * {@link ClusterNode#write}, so only the elected node can make one.
  */
 final class AtmService implements Service {
     private static final String SAMPLE_PASSWORD = "123456";
@@ -83,7 +83,7 @@ final class AtmService implements Service {
             return switch (request.verb()) {
                 case "LOGIN" -> login(request.text(1), request.raw(2));
                 case "ABRIR" -> open(request.text(1), request.text(2), request.raw(3));
-                case "SALDO" -> Line.ok(Money.text(read(accounts -> accounts.balance(loggedInAs()))));
+                case "SALDO" -> Line.ok(Money.text(read(accounts -> accounts.balance(requireLogin()))));
                 case "SAQUE" -> execute(Accounts.Kind.SAQUE, request.text(1), request.text(2), "");
                 case "DEPOSITO" -> execute(Accounts.Kind.DEPOSITO, request.text(1), request.text(2), "");
                 case "TRANSFERENCIA" ->
@@ -100,16 +100,16 @@ final class AtmService implements Service {
         private Line login(String number, String password) {
             account = null;
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
-            boolean right = passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
-            cluster.log().write("LOGIN", number, cluster.log().text(right ? "log.logged-in" : "log.failure"));
-            Refusal.unless(right, "401", "login.wrong");
+            boolean correct = passwords.matches(number, password, known.map(Accounts.Account::passwordHash));
+            cluster.log().write("LOGIN", number, cluster.log().text(correct ? "log.logged-in" : "log.failure"));
+            Refusal.unless(correct, "401", "login.wrong");
             account = number;
             return Line.ok("Logado", known.get().name());
         }
 
         private Line open(String number, String name, String password) {
-            Accounts.checkedNumber(number);
-            Accounts.checkedName(name);
+            Accounts.validateNumber(number);
+            Accounts.validateName(name);
             Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
@@ -126,13 +126,13 @@ final class AtmService implements Service {
         }
 
         private Line execute(Accounts.Kind kind, String id, String amount, String other) {
-            Accounts.Order order = new Accounts.Order(loggedInAs(), id, kind, Money.cents(amount), other);
+            Accounts.Order order = new Accounts.Order(requireLogin(), id, kind, Money.parseCents(amount), other);
             Accounts.Entry done = write(accounts -> accounts.execute(order, dailyLimitCents));
             cluster.log().write(kind.name(), order.account(), "id " + id + " " + Money.display(done.cents()));
-            return Line.ok(Money.text(done.balance()), sentence(done));
+            return Line.ok(Money.text(done.balance()), describe(done));
         }
 
-        private static String sentence(Accounts.Entry done) {
+        private static String describe(Accounts.Entry done) {
             String amount = Money.display(done.cents());
             return switch (done.kind()) {
                 case SAQUE -> "Saque de " + amount + " realizado";
@@ -145,34 +145,35 @@ final class AtmService implements Service {
 
         /** Returns the name of an account's owner, so that a customer can check it before a transfer. */
         private Line nameOf(String number) {
-            loggedInAs();
+            requireLogin();
             return read(accounts -> accounts.find(number))
                     .map(found -> Line.ok(found.name()))
                     .orElseThrow(() -> new Refusal("404", "account.missing"));
         }
 
         private Line statement() {
-            return Line.ok(read(accounts -> accounts.statement(loggedInAs())).stream()
-                    .map(entry -> Line.of(entry.at(), sentence(entry), Money.text(entry.balance())))
+            return Line.ok(read(accounts -> accounts.statement(requireLogin())).stream()
+                    .map(entry -> Line.of(entry.at(), describe(entry), Money.text(entry.balance())))
                     .toArray());
         }
 
         /** Returns the last operation, for a customer who may not have received the reply to it. */
         private Line lastOperation() {
-            return read(accounts -> accounts.lastOperation(loggedInAs()))
+            return read(accounts -> accounts.lastOperation(requireLogin()))
                     .map(entry -> Line.ok(entry.kind().name(), entry.at(), Money.text(entry.cents()), entry.other()))
                     .orElseGet(Line::ok);
         }
 
         private Line changePassword(Line request) {
-            String number = loggedInAs();
+            String number = requireLogin();
             String id = request.text(3, UUID.randomUUID().toString());
             Accounts.Order order = new Accounts.Order(number, id, Accounts.Kind.TROCAR, 0, "");
-            boolean repeated = read(accounts -> accounts.earlierResult(order)).isPresent();
+            boolean repeated =
+                    read(accounts -> accounts.findEarlierResult(order)).isPresent();
             if (!repeated) { // in a repeated request the old password is no longer valid
                 Optional<Accounts.Account> known = read(accounts -> accounts.find(number));
-                boolean right = passwords.matches(number, request.raw(1), known.map(Accounts.Account::passwordHash));
-                Refusal.unless(right, "401", "login.wrong");
+                boolean correct = passwords.matches(number, request.raw(1), known.map(Accounts.Account::passwordHash));
+                Refusal.unless(correct, "401", "login.wrong");
                 String hash = passwords.hash(request.raw(2));
                 write(accounts -> accounts.changePassword(order, hash));
                 cluster.log().write("TROCAR", number, cluster.log().text("log.password"));
@@ -185,7 +186,7 @@ final class AtmService implements Service {
             return Line.ok("Até logo");
         }
 
-        private String loggedInAs() {
+        private String requireLogin() {
             Refusal.unless(account != null, "401", "not-logged-in");
             return account;
         }

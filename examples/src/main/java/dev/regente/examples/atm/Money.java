@@ -2,7 +2,7 @@ package dev.regente.examples.atm;
 
 import dev.regente.examples.kit.Refusal;
 
-/** Amounts of money in whole cents, never in binary fractions. */
+/** Parses and formats amounts of money. Amounts are whole cents, which avoids floating-point rounding. */
 public final class Money {
     /** The largest amount of one operation is 99.999.999,99. */
     private static final int MAX_DIGITS = 10;
@@ -15,7 +15,7 @@ public final class Money {
      * @return cents, 1 or more
      * @throws Refusal for any other text: a sign, a space inside, or {@code 1.234}, which is ambiguous
      */
-    public static long cents(String text) {
+    public static long parseCents(String text) {
         String typed = text.strip().replaceFirst("^[Rr]\\$[\\s\\u00a0\\u202f]*", "");
         if (typed.matches("[0-9]{1,3}([.,])[0-9]{3}(\\1[0-9]{3})*(?!\\1)[.,][0-9]{2}")) {
             typed = typed.replaceAll("[.,](?=.*[.,])", "");
@@ -42,7 +42,7 @@ public final class Money {
         return "R$ " + display(text(cents));
     }
 
-    /** Returns {@code 1.234,50} for {@code 1234,50}. */
+    /** Inserts thousands separators: {@code 1234,50} becomes {@code 1.234,50}. */
     static String display(String text) {
         return text.replaceAll("(?<=[0-9])(?=([0-9]{3})+,)", ".");
     }

@@ -13,9 +13,11 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * The booking rules, inside one transaction, which a refusal rolls back. Each day of a specialist has its own places. A patient
- * has at most one future booking with each specialist, or waits for a place on one full day; a stranger's booking for the same CPF does
- * not count for a patient with a password. {@link BookingAccess} decides what the user may see and change.
+ * Implements the clinic's booking rules within one transaction, which a {@link Refusal} rolls back.
+ *
+ * <p>Each specialist has a fixed number of places per day. A patient may have one future booking per specialist, or one
+ * entry in the waiting list of a full day. A booking that a stranger made with the same CPF (Brazilian taxpayer number)
+ * does not count against a patient who has a password. {@link BookingAccess} decides what the user may see and change.
  */
 final class Agenda {
     private static final DateTimeFormatter TIMESTAMP = DateTimeFormatter.ofPattern("dd/MM/uuuu HH:mm:ss");
@@ -30,22 +32,22 @@ final class Agenda {
     private final LocalDateTime now;
     private final LocalDate today;
 
-    Agenda(Sql db, Rules rules, Proof proof) {
+    Agenda(Sql db, Rules rules, Credentials credentials) {
         this.data = new ClinicDatabase(db);
         this.rules = rules;
-        this.access = new BookingAccess(data, rules.open(), proof);
+        this.access = new BookingAccess(data, rules.open(), credentials);
         this.now = LocalDateTime.now(rules.clock());
         this.today = now.toLocalDate();
     }
 
     /**
-     * Returns the future bookings of a patient that this user may see, the next first, and then the places in waiting lists: of one
-     * specialist, or of all if {@code specialty} is empty.
+     * Returns the patient's future bookings that this user may see, earliest first, followed by the waiting list
+     * entries. An empty {@code specialty} selects all specialists.
      */
     List<Booking> find(String cpf, String specialty) {
-        access.require(cpf);
+        access.requireCredentials(cpf);
         return data.ofPatient(cpf, specialty, today).stream()
-                .filter(access::opens)
+                .filter(access::canAccess)
                 .map(this::withPosition)
                 .sorted(Comparator.comparing(Booking::isWaiting)) // a stable sort: the next day stays first
                 .toList();
@@ -61,11 +63,11 @@ final class Agenda {
     }
 
     int countFree(String specialty, LocalDate day) {
-        return (int) places(specialty, day).count();
+        return (int) freePlaces(specialty, day).count();
     }
 
     /** Returns the numbers of the free places of a day, without those whose time has passed. */
-    private IntStream places(String specialty, LocalDate day) {
+    private IntStream freePlaces(String specialty, LocalDate day) {
         if (data.isClosed(day)) {
             return IntStream.empty();
         }
@@ -83,33 +85,33 @@ final class Agenda {
     Booking book(Booking request, boolean mayWait) {
         for (Booking each : data.ofPatient(request.cpf(), request.specialty(), today)) {
             boolean waitsAlready = each.isWaiting() && mayWait && each.day().equals(request.day());
-            if (each.isRepeatOf(request) || (waitsAlready && access.opens(each))) {
+            if (each.isRepeatOf(request) || (waitsAlready && access.canAccess(each))) {
                 return each; // the first reply was lost
             }
         }
-        // else a code of another booking would open this one, too
+        // The id must be new, or the code of the other booking would also give access to this one.
         Refusal.unless(data.code(request.cpf(), request.id()).isEmpty(), "409", "id.taken", request.id());
-        Booking made = place(request, mayWait);
+        Booking made = assignPlace(request, mayWait);
         access.register(made);
         return made;
     }
 
     /** Stores a booking that is new, or was moved. */
-    private Booking place(Booking request, boolean mayWait) {
+    private Booking assignPlace(Booking request, boolean mayWait) {
         boolean inTime = !request.day().isBefore(today) && !request.day().isAfter(today.plusDays(DAYS_AHEAD));
         Refusal.unless(inTime, "400", "date.range", DAYS_AHEAD);
         Refusal.unless(!data.isClosed(request.day()), "400", "date.closed", Specialty.format(request.day()));
         List<Booking> existing = data.ofPatient(request.cpf(), request.specialty(), today);
-        OptionalInt place = places(request.specialty(), request.day()).findFirst();
-        // places in waiting lists of other days are given up, but only by the patient
+        OptionalInt place = freePlaces(request.specialty(), request.day()).findFirst();
+        // Booking removes the patient's waiting list entries on other days, so the user must have access to them.
         boolean isFirst = existing.stream()
-                .allMatch(each -> access.opens(each) ? each.isWaiting() : access.mayIgnore(each, request.day()));
+                .allMatch(each -> access.canAccess(each) ? each.isWaiting() : access.mayIgnore(each, request.day()));
         boolean reportsFullDay = place.isEmpty() && rules.vacancyFirst() && !mayWait;
         Refusal.unless(isFirst || reportsFullDay, "ERRO-111");
-        int waiting = position(request.on(request.day(), Integer.MAX_VALUE));
+        int waiting = position(request.movedTo(request.day(), Integer.MAX_VALUE));
         Refusal.unless(place.isPresent() || (mayWait && waiting < MAX_WAITING), "ERRO-110");
-        existing.stream().filter(access::opens).forEach(data::remove);
-        Booking made = request.on(request.day(), place.orElse(Booking.WAITING + data.nextNumber()));
+        existing.stream().filter(access::canAccess).forEach(data::remove);
+        Booking made = request.movedTo(request.day(), place.orElse(Booking.WAITING + data.nextNumber()));
         data.store(made);
         addToHistory(made, made.isWaiting() ? "pôs na lista de espera " : "marcou ");
         return made;
@@ -122,13 +124,13 @@ final class Agenda {
                 .count();
     }
 
-    private Booking withPosition(Booking it) {
-        return it.isWaiting() ? it.on(it.day(), Booking.WAITING + position(it)) : it;
+    private Booking withPosition(Booking booking) {
+        return booking.isWaiting() ? booking.movedTo(booking.day(), Booking.WAITING + position(booking)) : booking;
     }
 
     /** Cancels the next booking or, without one, leaves a waiting list. A repeat with the same id cancels nothing more. */
     Booking cancel(String cpf, String specialty, String id) {
-        access.require(cpf);
+        access.requireCredentials(cpf);
         Optional<Booking> before = data.cancelled(cpf, id);
         if (before.isPresent()) {
             return before.get();
@@ -144,11 +146,11 @@ final class Agenda {
         data.remove(cancelled);
         addToHistory(cancelled, cancelled.isWaiting() ? "tirou da lista de espera " : "desmarcou ");
         for (Booking each : data.ofDay(cancelled.specialty(), cancelled.day())) {
-            OptionalInt place = places(each.specialty(), each.day()).findFirst();
+            OptionalInt place = freePlaces(each.specialty(), each.day()).findFirst();
             boolean sooner = place.orElse(each.place()) < each.place(); // the time of the freed place may have passed
             boolean shifts = rules.shiftTimes() && each.place() > cancelled.place();
             if (sooner && (each.isWaiting() || shifts)) {
-                Booking moved = each.on(each.day(), place.getAsInt());
+                Booking moved = each.movedTo(each.day(), place.getAsInt());
                 data.store(moved);
                 String what = each.isWaiting()
                         ? "saiu da lista de espera: "
@@ -161,7 +163,7 @@ final class Agenda {
 
     /** Moves a booking to another day of the same specialist. */
     Booking move(String cpf, Specialty specialty, String date) {
-        access.require(cpf);
+        access.requireCredentials(cpf);
         LocalDate day = specialty.parseDate(date, today);
         for (Booking each : find(cpf, specialty.name())) {
             if (each.day().equals(day) && !each.isWaiting()) {
@@ -169,15 +171,18 @@ final class Agenda {
             }
         }
         Booking before = cancelBooking(cpf, specialty.name());
-        access.takeOver(before);
-        return place(before.on(day, 0), false);
+        access.transferToPatient(before);
+        return assignPlace(before.movedTo(day, 0), false);
     }
 
-    /** Returns the code of the patient's booking with this specialist; a new one if this user does not know it. */
-    String code(String cpf, String specialty) {
+    /**
+     * Returns the access code of the patient's booking with this specialist. Issues a new code if this user has not
+     * presented the current one.
+     */
+    String getOrIssueCode(String cpf, String specialty) {
         return find(cpf, specialty).stream()
                 .findFirst()
-                .map(access::codeOf)
+                .map(access::getOrIssueCode)
                 .orElseThrow(() -> new Refusal("401", "not-logged-in"));
     }
 
@@ -186,11 +191,11 @@ final class Agenda {
         data.addToHistory(new ClinicDatabase.Entry(timestamp(), cpf, "definiu a senha", false, access.actor(cpf), ""));
     }
 
-    /** Returns what others changed for a patient, and reminders of the next bookings. */
+    /** Returns the notices for a patient: changes that others made, and reminders of upcoming bookings. */
     List<String> notices(String cpf) {
         List<String> notices = new ArrayList<>();
         for (ClinicDatabase.Entry each : data.notices(cpf)) {
-            if (access.opens(cpf, each.id())) {
+            if (access.canAccess(cpf, each.id())) {
                 notices.add((each.actor().equals(BookingAccess.STAFF) ? "a recepção " : "") + each.what());
             }
         }
@@ -235,7 +240,7 @@ final class Agenda {
         return affected.size();
     }
 
-    /** Records what this user did. The patient is told what the staff did. */
+    /** Records this user's action in the history. Actions of the staff are also shown to the patient as notices. */
     private void addToHistory(Booking booking, String what) {
         String actor = access.actor(booking.cpf());
         addToHistory(booking, what, actor.equals(BookingAccess.STAFF), actor);

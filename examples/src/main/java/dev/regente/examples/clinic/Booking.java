@@ -9,7 +9,8 @@ import java.util.Locale;
 /**
  * A booking of a patient with a specialist.
  *
- * @param place the place in the day, from 0; from {@link #WAITING} on, a place in the day's waiting list
+ * @param place the index of the time slot in the day, from 0; values from {@link #WAITING} up are entries in the day's
+ *     waiting list
  * @param id the id of the client's request, which identifies repeats
  */
 record Booking(String cpf, String name, String specialty, LocalDate day, int place, String id) {
@@ -18,19 +19,19 @@ record Booking(String cpf, String name, String specialty, LocalDate day, int pla
     private static final int MINUTES = 30;
 
     /** Returns the name in capitals; throws a {@link Refusal} if it is invalid. */
-    static String checkedName(String typed) {
+    static String validateName(String typed) {
         Refusal.unless(typed.matches("\\p{L}[\\P{C}\\u200c\\u200d]{1,99}"), "400", "name.invalid");
         return typed.toUpperCase(Locale.ROOT);
     }
 
     /** Returns the digits of a CPF, which may be typed with dots and hyphen; throws a {@link Refusal} if there are not eleven. */
-    static String checkedCpf(String typed) {
+    static String validateCpf(String typed) {
         String digits = typed.replaceAll("[.\\-\\s]", "");
         Refusal.unless(digits.matches("[0-9]{11}"), "400", "cpf.invalid");
         return digits;
     }
 
-    Booking on(LocalDate newDay, int newPlace) {
+    Booking movedTo(LocalDate newDay, int newPlace) {
         return new Booking(cpf, name, specialty, newDay, newPlace, id);
     }
 

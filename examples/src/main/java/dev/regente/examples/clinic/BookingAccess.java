@@ -7,119 +7,128 @@ import java.util.Optional;
 /**
  * Decides who may see and change a booking, inside one transaction.
  *
- * <p>A CPF is no secret. With the CPF alone one can book, and nothing else. A booking is opened by
+ * <p>A CPF (Brazilian taxpayer number) is not secret, so it is enough to make a booking but not to access one. Access
+ * is granted to:
  *
  * <ul>
- *   <li>its code, which the client that booked receives;
- *   <li>the password of its CPF, if the booking was made with that password, or if one connection has shown both its code and the
- *       password. So a stranger who sets the first password sees nothing of the patient;
- *   <li>the password of its CPF in any case, if the reception has set it, which has seen the patient's document;
+ * <li>anyone with the booking's code, which is given to the client that made the booking;
+ * <li>anyone with the CPF's password, if the booking was made with that password or one connection has presented both
+ * the code and the password. A stranger who sets the first password therefore sees none of the patient's bookings;
+ * <li>anyone with the CPF's password, for all bookings, if the reception set it after checking the patient's ID;
  *   <li>the staff.
  * </ul>
  *
  * @param open whether everybody may see and change every booking
  */
-record BookingAccess(ClinicDatabase data, boolean open, Proof proof) {
-    /** The user name of the staff, which also names them in the list of changes. */
+record BookingAccess(ClinicDatabase data, boolean open, Credentials credentials) {
+    /** The user name of the staff, which also identifies them in the audit log. */
     static final String STAFF = "equipe";
 
-    boolean opens(Booking it) {
-        return opens(it.cpf(), it.id());
+    boolean canAccess(Booking booking) {
+        return canAccess(booking.cpf(), booking.id());
     }
 
-    boolean opens(String cpf, String id) {
+    boolean canAccess(String cpf, String id) {
         return open
-                || proof.staff()
-                || data.code(cpf, id).filter(code -> knows(cpf, code)).isPresent()
-                || (hasPassword(cpf) && (data.isChecked(cpf) || !data.isApart(cpf, id)));
+                || credentials.staff()
+                || data.code(cpf, id)
+                        .filter(code -> hasPresentedCode(cpf, code))
+                        .isPresent()
+                || (hasPassword(cpf) && (data.isVerified(cpf) || !data.isUnlinked(cpf, id)));
     }
 
-    private boolean knows(String cpf, String code) {
-        return proof.codes().contains(cpf + code);
+    private boolean hasPresentedCode(String cpf, String code) {
+        return credentials.codes().contains(cpf + code);
     }
 
     /** Whether the user has logged in with the password that this CPF has now. */
     boolean hasPassword(String cpf) {
-        return data.passwordHash(cpf).equals(Optional.of(proof.hashOf(cpf)));
+        return data.passwordHash(cpf).equals(Optional.of(credentials.hashOf(cpf)));
     }
 
-    /** Returns the code of a booking. Who does not know it gets a new one, and the old one ends: somebody else may have it. */
-    String codeOf(Booking it) {
-        return data.code(it.cpf(), it.id())
-                .filter(code -> knows(it.cpf(), code))
+    /**
+     * Returns the code of a booking. If the user has not presented it, issues a new code and revokes the old one, which
+     * a stranger may have.
+     */
+    String getOrIssueCode(Booking booking) {
+        return data.code(booking.cpf(), booking.id())
+                .filter(code -> hasPresentedCode(booking.cpf(), code))
                 .orElseGet(() -> {
-                    data.takeOver(it);
-                    if (proof.staff()) {
-                        data.setApart(it); // the password may be that of a stranger
+                    data.transferToPatient(booking);
+                    if (credentials.staff()) {
+                        data.markUnlinked(booking); // the password may be that of a stranger
                     }
-                    return data.createCode(it);
+                    return data.getOrCreateCode(booking);
                 });
     }
 
     /**
-     * Whether a patient with a password may book this day although there is a booking that the password does not open: it may be
-     * that of a stranger. There is only one for each day and CPF.
+     * Returns whether a logged-in patient may book this day despite an inaccessible booking, which a stranger may have
+     * made. That booking must be on another day, because a CPF can have only one booking per specialist and day.
      */
     boolean mayIgnore(Booking other, LocalDate day) {
         return hasPassword(other.cpf()) && !other.day().equals(day);
     }
 
-    /** Throws a refusal if the user has shown nothing for this CPF. */
-    void require(String cpf) {
+    /** Throws a {@link Refusal} unless the user has presented a password or code for this CPF, or needs none. */
+    void requireCredentials(String cpf) {
         boolean any = open
-                || proof.staff()
+                || credentials.staff()
                 || hasPassword(cpf)
-                || data.codes(cpf).stream().anyMatch(code -> knows(cpf, code));
+                || data.codes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code));
         Refusal.unless(any, "401", "not-logged-in");
     }
 
     /** Throws a refusal if this is not the staff. */
     void requireStaff() {
-        Refusal.unless(proof.staff(), "401", "staff-only");
+        Refusal.unless(credentials.staff(), "401", "staff-only");
     }
 
-    /** Keeps a new booking apart if it was made without the password of its CPF. */
+    /** Marks a new booking as unlinked from the CPF's password, if it was made without that password. */
     void register(Booking made) {
         if (!hasPassword(made.cpf())) {
-            data.setApart(made);
-        }
-    }
-
-    /** Takes a booking from the person who made it in the patient's name, when the patient changes it. */
-    void takeOver(Booking it) {
-        if (hasPassword(it.cpf()) && data.isApart(it.cpf(), it.id())) {
-            data.takeOver(it);
+            data.markUnlinked(made);
         }
     }
 
     /**
-     * Sets the password of a patient. It opens the bookings whose codes this connection knows; if the staff sets it, all bookings,
-     * whose old codes end.
+     * Transfers a booking that was made without the password to the logged-in patient, and revokes its code. Called
+     * when the patient changes the booking.
+     */
+    void transferToPatient(Booking booking) {
+        if (hasPassword(booking.cpf()) && data.isUnlinked(booking.cpf(), booking.id())) {
+            data.transferToPatient(booking);
+        }
+    }
+
+    /**
+     * Sets a patient's password, and links it to the bookings whose codes this connection has presented. If the staff
+     * sets it, it is linked to all bookings of the CPF, and their old codes are revoked.
      *
      * @param before the hash that was valid when the user typed the old password, if there was one
      */
     void setPassword(String cpf, Optional<String> before, String hash) {
         // another connection may have set one meanwhile
-        Refusal.unless(proof.staff() || data.passwordHash(cpf).equals(before), "401", "password.exists");
-        require(cpf);
-        if (proof.staff()) {
-            data.check(cpf);
+        Refusal.unless(credentials.staff() || data.passwordHash(cpf).equals(before), "401", "password.exists");
+        requireCredentials(cpf);
+        if (credentials.staff()) {
+            data.markVerified(cpf);
         }
         for (String code : data.codes(cpf)) {
-            if (knows(cpf, code)) {
-                data.join(cpf, code);
+            if (hasPresentedCode(cpf, code)) {
+                data.linkToPassword(cpf, code);
             }
         }
         data.setPassword(cpf, hash);
     }
 
-    /** Returns what the user has shown for this CPF, for the staff's list of changes. */
+    /** Describes how the user authenticated for this CPF, for the audit log. */
     String actor(String cpf) {
-        return proof.staff()
+        return credentials.staff()
                 ? STAFF
                 : hasPassword(cpf)
                         ? "paciente, com senha"
-                        : data.codes(cpf).stream().anyMatch(code -> knows(cpf, code))
+                        : data.codes(cpf).stream().anyMatch(code -> hasPresentedCode(cpf, code))
                                 ? "paciente, com código"
                                 : "alguém, só com o CPF";
     }

@@ -27,17 +27,17 @@ public final class ClinicClientCommand extends ClientCommand {
     @Override
     protected void runMenus() throws IOException {
         new Menu(dialog.text("title"))
-                .item("1", () -> thenLogout(this::book))
-                .item("2", () -> thenLogout(() -> showBookings(logIn())))
-                .item("3", () -> thenLogout(() -> cancel(logIn())))
+                .item("1", () -> runAndLogOut(this::book))
+                .item("2", () -> runAndLogOut(() -> showBookings(logIn())))
+                .item("3", () -> runAndLogOut(() -> cancel(logIn())))
                 .exit("4")
-                .item("5", () -> thenLogout(() -> move(logIn())))
-                .item("6", () -> thenLogout(this::runStaffMenu))
+                .item("5", () -> runAndLogOut(() -> move(logIn())))
+                .item("6", () -> runAndLogOut(this::runStaffMenu))
                 .run(dialog);
     }
 
     /** Ends the session after an action: the next user of this terminal may be another patient. */
-    private void thenLogout(Menu.Action action) throws IOException {
+    private void runAndLogOut(Menu.Action action) throws IOException {
         try {
             action.run();
         } finally {
@@ -60,8 +60,8 @@ public final class ClinicClientCommand extends ClientCommand {
             dialog.showMessage("specialty", i + 1, withAccent(each.text(0)), each.text(1), each.text(2));
         }
         Line chosen = all.get(dialog.askNumber(all.size(), "ask.specialty") - 1);
-        String cpf = dialog.ask(Booking::checkedCpf, "ask.cpf");
-        String name = dialog.ask(Booking::checkedName, "ask.name");
+        String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
+        String name = dialog.ask(Booking::validateName, "ask.name");
         String id = UUID.randomUUID().toString();
         String day;
         Line request;
@@ -88,12 +88,15 @@ public final class ClinicClientCommand extends ClientCommand {
         }
     }
 
-    /** Shows the code that opens this booking without a password. */
+    /** Shows the code that gives access to this booking without a password. */
     private void showCode(Line reply) {
         dialog.showResult(reply, "code", reply.text(1, ""));
     }
 
-    /** Asks for a first password, or for the one that the patient has, so that it opens this booking, too. */
+    /**
+     * Asks the patient to create a password or to enter the existing one, so that the password also gives access to
+     * this booking.
+     */
     private void offerPassword(String cpf, Line booking) throws IOException {
         boolean done = staff;
         while (!done) {
@@ -110,7 +113,7 @@ public final class ClinicClientCommand extends ClientCommand {
 
     /** Asks for a CPF, and for a password or code unless the staff or the clinic needs none. Returns the CPF. */
     private String logIn() throws IOException {
-        String cpf = dialog.ask(Booking::checkedCpf, "ask.cpf");
+        String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
         while (client.call("BUSCA", cpf).isError("401")) {
             logIn(cpf, "ask.password");
         }
@@ -209,7 +212,7 @@ public final class ClinicClientCommand extends ClientCommand {
 
     private void resetPassword() throws IOException {
         dialog.showMessage("reset.hint");
-        String cpf = dialog.ask(Booking::checkedCpf, "ask.cpf");
+        String cpf = dialog.ask(Booking::validateCpf, "ask.cpf");
         dialog.showResult(client.call("SENHA", cpf, dialog.askNewPassword()), "reset.done");
     }
 
@@ -235,20 +238,20 @@ public final class ClinicClientCommand extends ClientCommand {
         return all;
     }
 
-    /** Shows the meaning of the reply code, the bookings, and their age if sent. */
+    /** Shows the message for the reply code, the bookings, and the age of the data if the reply has it. */
     private void show(Line reply) {
         dialog.showRefusal(reply);
         List<Line> all = bookings(reply);
         for (int i = 0; i < all.size(); i++) {
-            Line it = all.get(i);
+            Line booking = all.get(i);
             dialog.showMessage(
-                    "booking." + it.verb(),
+                    "booking." + booking.verb(),
                     i + 1,
-                    it.text(2),
-                    withAccent(it.text(3)),
-                    it.text(4),
-                    it.text(5),
-                    it.text(6));
+                    booking.text(2),
+                    withAccent(booking.text(3)),
+                    booking.text(4),
+                    booking.text(5),
+                    booking.text(6));
         }
         if (reply.isOk() && (reply.size() - 1) % BOOKING_SIZE == 1) {
             dialog.show("(" + reply.text(reply.size() - 1) + ")");

@@ -9,13 +9,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The clinic's data, inside one transaction. All SQL is here, and no rules. */
+/** Reads and writes the clinic's tables within one transaction. It contains all SQL and no business rules. */
 record ClinicDatabase(Sql db) {
-    private static final String CODE_LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // none looks like another
+    private static final String CODE_LETTERS = "ABCDEFGHJKMNPQRSTUVWXYZ23456789"; // omits look-alikes such as 0 and O
     private static final int CODE_LENGTH = 6;
     private static final SecureRandom RANDOM = new SecureRandom();
     private static final int MAX_NOTICES = 20;
-    /** In place of the id of a booking: nobody can tell whether a later password may open it. */
+    /**
+     * The booking id of old history entries whose booking is unknown. They are never shown as notices, because the
+     * password may belong to someone else.
+     */
     private static final String UNKNOWN = "?";
 
     private static final int MAX_AUDIT_ENTRIES = 1000;
@@ -40,7 +43,7 @@ record ClinicDatabase(Sql db) {
                 "closed_days (day VARCHAR(10) PRIMARY KEY)")) {
             db.update("CREATE TABLE IF NOT EXISTS " + table);
         }
-        // what a node of an earlier version has written
+        // Migrate the rows that older versions wrote.
         db.update(
                 "INSERT INTO apart SELECT DISTINCT cpf, id FROM bookings b WHERE cpf NOT IN (SELECT cpf FROM patients)"
                         + " AND NOT EXISTS (SELECT 1 FROM apart a WHERE a.cpf = b.cpf AND a.id = b.id)");
@@ -78,20 +81,22 @@ record ClinicDatabase(Sql db) {
     }
 
     /** Stores a booking. It replaces one of the same patient with this specialist on this day. */
-    void store(Booking it) {
-        remove(it);
-        Object[] row = {it.specialty(), it.day().toString(), it.place(), it.cpf(), it.name(), it.id()};
+    void store(Booking booking) {
+        remove(booking);
+        Object[] row = {
+            booking.specialty(), booking.day().toString(), booking.place(), booking.cpf(), booking.name(), booking.id()
+        };
         db.update("INSERT INTO bookings VALUES (?, ?, ?, ?, ?, ?)", row);
-        createCode(it);
+        getOrCreateCode(booking);
     }
 
     /** Returns the code of a booking, and creates one if it has none. */
-    String createCode(Booking it) {
-        return code(it.cpf(), it.id()).orElseGet(() -> {
+    String getOrCreateCode(Booking booking) {
+        return code(booking.cpf(), booking.id()).orElseGet(() -> {
             String code = RANDOM.ints(CODE_LENGTH, 0, CODE_LETTERS.length())
                     .mapToObj(i -> CODE_LETTERS.substring(i, i + 1))
                     .collect(Collectors.joining());
-            db.update("INSERT INTO codes VALUES (?, ?, ?)", it.cpf(), it.id(), code);
+            db.update("INSERT INTO codes VALUES (?, ?, ?)", booking.cpf(), booking.id(), code);
             return code;
         });
     }
@@ -105,32 +110,36 @@ record ClinicDatabase(Sql db) {
         return db.all(row -> row.getString(1), "SELECT code FROM codes WHERE cpf = ?", cpf);
     }
 
-    /** Gives a booking to the password of its CPF alone: its code ends. */
-    void takeOver(Booking it) {
-        db.update("DELETE FROM codes WHERE cpf = ? AND id = ?", it.cpf(), it.id());
-        db.update("DELETE FROM apart WHERE cpf = ? AND id = ?", it.cpf(), it.id());
+    /** Links a booking to the password of its CPF, and revokes its code. */
+    void transferToPatient(Booking booking) {
+        db.update("DELETE FROM codes WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
+        db.update("DELETE FROM apart WHERE cpf = ? AND id = ?", booking.cpf(), booking.id());
     }
 
-    boolean isApart(String cpf, String id) {
+    /** Returns whether a booking was made without the CPF's password and has not been linked to it since. */
+    boolean isUnlinked(String cpf, String id) {
         return db.number("SELECT COUNT(*) FROM apart WHERE cpf = ? AND id = ?", cpf, id) > 0;
     }
 
-    void setApart(Booking it) {
-        db.update("INSERT INTO apart VALUES (?, ?)", it.cpf(), it.id());
+    void markUnlinked(Booking booking) {
+        db.update("INSERT INTO apart VALUES (?, ?)", booking.cpf(), booking.id());
     }
 
-    /** Joins the booking of a code with those that the patient's password opens. */
-    void join(String cpf, String code) {
+    /** Links the booking with this code to the patient's password. */
+    void linkToPassword(String cpf, String code) {
         String sql = "DELETE FROM apart WHERE cpf = ? AND id IN (SELECT id FROM codes WHERE cpf = ? AND code = ?)";
         db.update(sql, cpf, cpf, code);
     }
 
-    boolean isChecked(String cpf) {
+    boolean isVerified(String cpf) {
         return db.number("SELECT COUNT(*) FROM checked WHERE cpf = ?", cpf) > 0;
     }
 
-    /** Gives all bookings of a CPF to the patient whose document the reception has seen; their old codes end. */
-    void check(String cpf) {
+    /**
+     * Records that the reception has checked the patient's ID. Links all bookings of the CPF to the password, and
+     * revokes their codes.
+     */
+    void markVerified(String cpf) {
         for (String table : List.of("checked", "apart", "codes")) {
             db.update("DELETE FROM " + table + " WHERE cpf = ?", cpf);
         }
@@ -148,9 +157,9 @@ record ClinicDatabase(Sql db) {
         }
     }
 
-    void remove(Booking it) {
+    void remove(Booking booking) {
         String sql = "DELETE FROM bookings WHERE specialty = ? AND day = ? AND cpf = ?";
-        db.update(sql, it.specialty(), it.day().toString(), it.cpf());
+        db.update(sql, booking.specialty(), booking.day().toString(), booking.cpf());
     }
 
     /** Returns the booking that a request with this id cancelled. */
@@ -159,8 +168,15 @@ record ClinicDatabase(Sql db) {
         return db.first(ClinicDatabase::booking, sql, cpf, id);
     }
 
-    void storeCancelled(Booking it, String id) {
-        Object[] row = {it.cpf(), id, it.name(), it.specialty(), it.day().toString(), it.place()};
+    void storeCancelled(Booking booking, String id) {
+        Object[] row = {
+            booking.cpf(),
+            id,
+            booking.name(),
+            booking.specialty(),
+            booking.day().toString(),
+            booking.place()
+        };
         db.update("INSERT INTO cancelled VALUES (?, ?, ?, ?, ?, ?)", row);
     }
 
@@ -169,19 +185,22 @@ record ClinicDatabase(Sql db) {
         return (int) db.number("SELECT COALESCE(MAX(number), 0) + 1 FROM history");
     }
 
-    /** An entry of the history: who did what with which booking; a notice is also shown to the patient. */
+    /**
+     * An entry of the audit log: who did what to which booking. If {@code notice} is true, it is also shown to the
+     * patient.
+     */
     record Entry(String at, String cpf, String what, boolean notice, String actor, String id) {}
 
-    void addToHistory(Entry it) {
+    void addToHistory(Entry entry) {
         int number = nextNumber();
         db.update(
                 "INSERT INTO history VALUES (?, ?, ?, ?, ?)",
                 number,
-                it.at(),
-                it.cpf(),
-                it.what(),
-                it.notice() ? 1 : 0);
-        db.update("INSERT INTO causes VALUES (?, ?, ?)", number, it.actor(), it.id());
+                entry.at(),
+                entry.cpf(),
+                entry.what(),
+                entry.notice() ? 1 : 0);
+        db.update("INSERT INTO causes VALUES (?, ?, ?)", number, entry.actor(), entry.id());
     }
 
     /** Returns the latest notices for a patient, the newest first. */

@@ -52,7 +52,7 @@ final class ClinicService implements Service {
         return new ClientSession();
     }
 
-    /** Returns how old the data may be that this node reads; empty while there is a coordinator. */
+    /** Returns a note on how stale this node's data may be, or empty while there is a coordinator. */
     private Optional<String> dataAge() {
         Leadership known = cluster.leadership();
         if (known.leader().isPresent()) {
@@ -68,8 +68,8 @@ final class ClinicService implements Service {
 
     /** The session of a patient, or of the staff. */
     private final class ClientSession implements Session {
-        private Proof proof = Proof.NONE;
-        /** How old the data of this request may be; empty if the coordinator reads. */
+        private Credentials credentials = Credentials.NONE;
+        /** The staleness note for the current request; empty if there is a coordinator. */
         private Optional<String> dataAge = Optional.empty();
 
         @Override
@@ -86,15 +86,15 @@ final class ClinicService implements Service {
 
         private <T> T read(Function<Agenda, T> work) {
             return dataAge.isEmpty()
-                    ? cluster.read(db -> work.apply(new Agenda(db, rules, proof)))
+                    ? cluster.read(db -> work.apply(new Agenda(db, rules, credentials)))
                     : cluster.readMaybeOutdated(db -> {
                         Refusal.unless(new ClinicDatabase(db).hasTables(), "503", "no-coordinator-yet");
-                        return work.apply(new Agenda(db, rules, proof));
+                        return work.apply(new Agenda(db, rules, credentials));
                     });
         }
 
         private <T> T write(Function<Agenda, T> work) {
-            return cluster.write(db -> work.apply(new Agenda(db, rules, proof)));
+            return cluster.write(db -> work.apply(new Agenda(db, rules, credentials)));
         }
 
         private Line reply(Line request) {
@@ -132,11 +132,11 @@ final class ClinicService implements Service {
 
         /** Parses {@code [verb, cpf, name, specialty, date, weekday, id?]}; the weekday is optional if the patient may wait. */
         private Booking parseBooking(Line request, boolean mayWait) {
-            String name = Booking.checkedName(request.text(2));
+            String name = Booking.validateName(request.text(2));
             Specialty specialty = specialty(request.text(3));
             String weekday = mayWait ? request.text(5, specialty.dayName()) : request.text(5);
-            boolean comes = Specialty.parseWeekday(weekday).equals(Optional.of(specialty.day()));
-            Refusal.unless(comes, "400", "weekday", specialty.name(), specialty.dayName(), weekday);
+            boolean worksThatDay = Specialty.parseWeekday(weekday).equals(Optional.of(specialty.day()));
+            Refusal.unless(worksThatDay, "400", "weekday", specialty.name(), specialty.dayName(), weekday);
             LocalDate day = specialty.parseDate(request.text(4), LocalDate.now(rules.clock()));
             return new Booking(cpf(request), name, specialty.name(), day, 0, requestId(request, 6));
         }
@@ -145,7 +145,9 @@ final class ClinicService implements Service {
             Booking booking = parseBooking(request, mayWait);
             Booking booked = write(agenda -> {
                 Booking made = agenda.book(booking, mayWait);
-                agenda.data.code(made.cpf(), booking.id()).ifPresent(code -> proof = proof.withCode(made.cpf(), code));
+                agenda.data
+                        .code(made.cpf(), booking.id())
+                        .ifPresent(code -> credentials = credentials.withCode(made.cpf(), code));
                 return made;
             });
             log(request.verb(), booking.cpf(), booked.isWaiting() ? "espera" : "ok");
@@ -157,7 +159,7 @@ final class ClinicService implements Service {
         }
 
         private Line code(String cpf, String specialty) {
-            String code = write(agenda -> agenda.code(cpf, specialty));
+            String code = write(agenda -> agenda.getOrIssueCode(cpf, specialty));
             log("CODIGO", cpf, "ok");
             return Line.ok(code);
         }
@@ -198,44 +200,47 @@ final class ClinicService implements Service {
             return Line.ok(String.valueOf(affected));
         }
 
-        /** Sets a password, or shows the one that the patient has, to open the bookings of this connection with it, too. */
+        /**
+         * Sets a new password, or verifies the patient's existing one. In both cases the bookings of this connection
+         * are linked to it.
+         */
         private Line setPassword(String cpf, String password) {
             Optional<String> known = read(agenda -> agenda.data.passwordHash(cpf));
-            boolean isShown =
-                    known.isPresent() && !proof.staff() && !known.get().equals(proof.hashOf(cpf));
-            if (isShown) {
+            boolean verifiesExisting =
+                    known.isPresent() && !credentials.staff() && !known.get().equals(credentials.hashOf(cpf));
+            if (verifiesExisting) {
                 Refusal.unless(passwords.matches(cpf, password, known), "401", "password.exists");
-                proof = proof.withPassword(cpf, known.get());
+                credentials = credentials.withPassword(cpf, known.get());
             }
-            String hash = isShown ? known.get() : passwords.hash(password);
+            String hash = verifiesExisting ? known.get() : passwords.hash(password);
             write(agenda -> {
                 agenda.setPassword(cpf, known, hash);
                 return hash;
             });
-            if (proof.staff()) {
+            if (credentials.staff()) {
                 passwords.unlock(cpf);
             } else {
-                proof = proof.withPassword(cpf, hash);
+                credentials = credentials.withPassword(cpf, hash);
             }
             log("SENHA", cpf, "ok");
             return Line.ok("Senha guardada");
         }
 
         private Line login(Line request) {
-            proof = Proof.NONE;
+            credentials = Credentials.NONE;
             boolean staff = request.text(1).equals(BookingAccess.STAFF);
             String name = staff ? BookingAccess.STAFF : cpf(request);
             String code = request.text(2).toUpperCase(Locale.ROOT);
             if (!staff && read(agenda -> agenda.data.codes(name).contains(code))) {
-                passwords.acceptOtherProof(name);
-                proof = Proof.NONE.withCode(name, code);
+                passwords.acceptOtherCredential(name);
+                credentials = Credentials.NONE.withCode(name, code);
                 log("LOGIN", name, cluster.log().text("log.code"));
             } else {
                 Optional<String> hash = staff ? staffHash : read(agenda -> agenda.data.passwordHash(name));
-                boolean right = passwords.matches(name, request.raw(2), hash);
-                log("LOGIN", name, right ? "ok" : cluster.log().text("log.failed"));
-                Refusal.unless(right, "401", "login.wrong");
-                proof = staff ? Proof.STAFF : Proof.NONE.withPassword(name, hash.get());
+                boolean correct = passwords.matches(name, request.raw(2), hash);
+                log("LOGIN", name, correct ? "ok" : cluster.log().text("log.failed"));
+                Refusal.unless(correct, "401", "login.wrong");
+                credentials = staff ? Credentials.STAFF : Credentials.NONE.withPassword(name, hash.get());
             }
             return Line.ok(
                     staff ? new Object[0] : read(agenda -> agenda.notices(name)).toArray());
@@ -246,7 +251,7 @@ final class ClinicService implements Service {
         }
 
         private static String cpf(Line request) {
-            return Booking.checkedCpf(request.text(1));
+            return Booking.validateCpf(request.text(1));
         }
 
         /** Returns the id of a request, which identifies repeats; without one, the request never counts as a repeat. */
@@ -276,7 +281,7 @@ final class ClinicService implements Service {
 
         @Override
         public boolean isLoggedIn() {
-            return !proof.equals(Proof.NONE);
+            return !credentials.equals(Credentials.NONE);
         }
     }
 }

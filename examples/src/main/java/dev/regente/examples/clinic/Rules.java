@@ -4,11 +4,12 @@ import java.time.Clock;
 import java.util.List;
 
 /**
- * The rules of the clinic.
+ * The clinic's configurable booking rules.
  *
  * @param clock the clock for today's date, in its time zone
- * @param capacity the places in a day of a specialist
- * @param vacancyFirst whether a patient with a booking is told first that a day is full (110), and not of that booking (111)
+ * @param capacity the number of appointments per specialist and day
+ * @param vacancyFirst whether "day is full" (ERRO-110) takes precedence over "already booked" (ERRO-111) when both
+ *     apply
  * @param shiftTimes whether a cancellation moves later bookings of the day to earlier times
  * @param open whether anybody may look up and cancel any booking
  */

@@ -13,13 +13,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A specialist who comes once a week.
+ * A medical specialty, and the one day of the week on which its doctor sees patients.
  *
  * @param name the specialty, in capitals
  * @param day the day of the week
  */
 record Specialty(String name, DayOfWeek day) {
-    /** The specialties of a clinic without other settings. */
+    /** The specialties that are used unless {@code --specialty} is given. */
     static final List<Specialty> DEFAULTS = List.of(
             new Specialty("CLINICO GERAL", DayOfWeek.MONDAY),
             new Specialty("DERMATOLOGISTA", DayOfWeek.WEDNESDAY),

@@ -29,7 +29,7 @@ public final class Line {
             .withFeatures(JsonReadFeature.ALLOW_SINGLE_QUOTES, JsonReadFeature.ALLOW_TRAILING_COMMA);
 
     private final ArrayNode elements;
-    /** The line as it is sent. */
+    /** The JSON that is sent. It differs from {@link #elements} only for a request that arrived as an object. */
     private final JsonNode written;
 
     private Line(ArrayNode elements, JsonNode written) {
@@ -76,7 +76,7 @@ public final class Line {
             }
             Refusal.unless(read.isObject() && read.size() == 1, "400", "line.no-array");
             String name = read.fieldNames().next();
-            return new Line(of(name, read.get(name)).elements, read); // some mail clients begin with one
+            return new Line(of(name, read.get(name)).elements, read); // some mail clients first send a one-field object
         } catch (CharacterCodingException e) {
             throw new Refusal("400", "line.not-utf8");
         } catch (JsonProcessingException e) {

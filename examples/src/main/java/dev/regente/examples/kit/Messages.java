@@ -9,8 +9,8 @@ import java.util.ResourceBundle;
 import java.util.stream.Stream;
 
 /**
- * The sentences of a program in Portuguese or English. They are in {@code messages_pt.properties} and
- * {@code messages_en.properties} of the program's package; those of all programs are in this package.
+ * The localized messages of an example, in Portuguese or English. They are read from {@code messages_pt.properties} and
+ * {@code messages_en.properties} in the example's package, and then from the shared files in this package.
  */
 public final class Messages {
     private static final ResourceBundle.Control NO_FALLBACK =
@@ -20,7 +20,7 @@ public final class Messages {
     private final List<ResourceBundle> bundles;
 
     /**
-     * Reads the sentences.
+     * Loads the messages.
      *
      * @param language {@code pt} or {@code en}
      * @param program a class of the program's package
@@ -39,17 +39,22 @@ public final class Messages {
         return locale.getLanguage();
     }
 
-    /** Whether there is a sentence of this name. */
+    /** Returns whether a message with this key exists. */
     public boolean has(String name) {
         return bundles.stream().anyMatch(bundle -> bundle.containsKey(name));
     }
 
-    /** As {@link #text}, but numbers get no separators: for tokens, ports and process ids. */
-    public String textAsPrinted(String name, Object... values) {
+    /**
+     * Like {@link #text}, but formats numbers without grouping separators, as needed for tokens, ports and process ids.
+     */
+    public String textWithPlainNumbers(String name, Object... values) {
         return text(name, Arrays.stream(values).map(String::valueOf).toArray());
     }
 
-    /** Returns a sentence with its values filled in. Each value is put on one line: users may have typed it. */
+    /**
+     * Returns a message with its values filled in. Line breaks in the values are removed, because they may be user
+     * input.
+     */
     public String text(String name, Object... values) {
         Object[] plain = Arrays.stream(values)
                 .map(value -> value instanceof String typed ? PlainText.line(typed) : value)

@@ -3,8 +3,8 @@ package dev.regente.examples.kit;
 import java.util.Arrays;
 
 /**
- * Thrown when a request is refused. Nothing was changed, except if the outcome is unknown: then the client repeats the
- * request with the same id.
+ * Thrown to refuse a request; the server sends it to the client as an error reply. The request has changed nothing,
+ * except with {@link #unknownOutcome}, after which the client must retry with the same id.
  */
 public final class Refusal extends RuntimeException {
     private static final String UNKNOWN_OUTCOME = "outcome.unknown";
@@ -16,7 +16,8 @@ public final class Refusal extends RuntimeException {
      * Creates a refusal.
      *
      * @param code the code of the reply, such as 404
-     * @param sentence the name of a sentence in {@link Messages} and its values; nothing if the code says everything
+     * @param sentence the key of a message in {@link Messages}, followed by its values; empty if the reply consists of
+     *     the code alone
      */
     public Refusal(String code, Object... sentence) {
         super(code + " " + Arrays.toString(sentence));

@@ -8,7 +8,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Reads the certificate of a server. */
+/** Loads a server's TLS certificate and private key. */
 public final class Tls {
     private Tls() {}
 

@@ -1,2 +1,5 @@
-/** What the three example servers and their clients share: the lines that they exchange, and their sentences. */
+/**
+ * The code that the three example servers and their clients share: the line-based JSON protocol, its errors, and
+ * localized messages.
+ */
 package dev.regente.examples.kit;

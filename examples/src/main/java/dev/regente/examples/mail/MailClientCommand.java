@@ -42,8 +42,8 @@ public final class MailClientCommand extends ClientCommand {
         try {
             new Menu(dialog.text("title"))
                     .item("1", this::chooseServer)
-                    .item("2", () -> ifTested(this::register))
-                    .item("3", () -> ifTested(this::login))
+                    .item("2", () -> runIfServerTested(this::register))
+                    .item("3", () -> runIfServerTested(this::login))
                     .exit("0")
                     .run(dialog);
         } finally {
@@ -51,7 +51,7 @@ public final class MailClientCommand extends ClientCommand {
         }
     }
 
-    private void ifTested(Menu.Action action) throws IOException {
+    private void runIfServerTested(Menu.Action action) throws IOException {
         if (tested) {
             action.run();
         } else {
@@ -87,7 +87,7 @@ public final class MailClientCommand extends ClientCommand {
     }
 
     private void register() throws IOException {
-        String name = dialog.ask(MailService::checkedName, "ask.name");
+        String name = dialog.ask(MailService::validateName, "ask.name");
         String username = askFreeUsername();
         Line reply = client.call("CADASTRO", name, username, dialog.askNewPassword());
         while (!dialog.showResult(reply, "registered") && reply.isError("400")) { // only the password can be wrong
@@ -97,7 +97,7 @@ public final class MailClientCommand extends ClientCommand {
 
     private String askFreeUsername() throws IOException {
         while (true) {
-            String username = dialog.ask(MailService::checkedUsername, "ask.username");
+            String username = dialog.ask(MailService::validateUsername, "ask.username");
             if (client.call("VERIFICAR", username).text(1).equals("livre")) {
                 return username;
             }
@@ -120,8 +120,11 @@ public final class MailClientCommand extends ClientCommand {
         client.logout();
     }
 
-    /** Shows a reply's refusal, if it is one. Returns to the first menu if the session has ended. */
-    private Line checked(Line reply) {
+    /**
+     * Shows the error if the reply is a refusal, and returns the reply. Leaves to the main menu if the session has
+     * ended.
+     */
+    private Line reportRefusal(Line reply) {
         if (!reply.isOk()) {
             dialog.showRefusal(reply);
             if (reply.isError("401")) {
@@ -133,16 +136,16 @@ public final class MailClientCommand extends ClientCommand {
 
     private void send(String recipient, String about) throws IOException {
         String to = recipient.isEmpty() ? dialog.ask("ask.to") : recipient;
-        String subject = about.isEmpty() ? dialog.ask(MailClientCommand::subject, "ask.subject") : about;
-        List<Object> words = new ArrayList<>(List.of("ENVIAR", UUID.randomUUID().toString(), to, subject, body()));
+        String subject = about.isEmpty() ? dialog.ask(MailClientCommand::validateSubject, "ask.subject") : about;
+        List<Object> words = new ArrayList<>(List.of("ENVIAR", UUID.randomUUID().toString(), to, subject, askBody()));
         askAttachment().ifPresent(words::add);
-        while (!checked(client.call(words.toArray())).isOk()) {
+        while (!reportRefusal(client.call(words.toArray())).isOk()) {
             words.set(2, dialog.ask("ask.to.again")); // the user need not write the mail again
         }
         dialog.showMessage("sent");
     }
 
-    private static String subject(String typed) {
+    private static String validateSubject(String typed) {
         Refusal.unless(
                 typed.length() <= MailService.MAX_SUBJECT_LENGTH,
                 "400",
@@ -151,7 +154,7 @@ public final class MailClientCommand extends ClientCommand {
         return typed;
     }
 
-    private String body() {
+    private String askBody() {
         StringBuilder body = new StringBuilder();
         while (body.toString().isBlank()) {
             dialog.showMessage("ask.body");
@@ -193,7 +196,7 @@ public final class MailClientCommand extends ClientCommand {
             Line kept = client.call("GUARDAR", numbers);
             page = kept.isOk() ? client.call("RECEBER") : kept;
         }
-        checked(page);
+        reportRefusal(page);
         dialog.showMessage("received", newNumbers.size());
         listMails("");
     }
@@ -207,7 +210,7 @@ public final class MailClientCommand extends ClientCommand {
                 mails.addAll(page.lines(1));
                 page = client.call("CAIXA", mails.get(mails.size() - 1).text(0), words);
             }
-            if (checked(page).isOk() && mails.isEmpty()) {
+            if (reportRefusal(page).isOk() && mails.isEmpty()) {
                 dialog.showMessage("box.empty");
             }
             if (mails.isEmpty()) {
@@ -216,10 +219,11 @@ public final class MailClientCommand extends ClientCommand {
             for (int i = 0; i < mails.size(); i++) {
                 Line mail = mails.get(i);
                 String number = String.valueOf(i + 1);
-                dialog.showMessage("mail.line", number, mail.text(1), mail.text(2), date(mail.text(3)), mail.text(4));
+                dialog.showMessage(
+                        "mail.line", number, mail.text(1), mail.text(2), formatDate(mail.text(3)), mail.text(4));
             }
             int chosen = dialog.askNumber(mails.size(), "ask.number");
-            Line read = checked(client.call("LER", mails.get(chosen - 1).text(0)));
+            Line read = reportRefusal(client.call("LER", mails.get(chosen - 1).text(0)));
             if (read.isOk()) {
                 showMail(read.lines(1).get(0));
             }
@@ -229,7 +233,7 @@ public final class MailClientCommand extends ClientCommand {
     private void showMail(Line mail) throws IOException {
         dialog.showMessage("mail.from", mail.text(1), mail.text(5));
         dialog.showMessage("mail.to", mail.text(6));
-        dialog.showMessage("mail.date", date(mail.text(3)), mail.text(4));
+        dialog.showMessage("mail.date", formatDate(mail.text(3)), mail.text(4));
         dialog.showMessage("mail.about", mail.text(2));
         dialog.show(mail.raw(7));
         if (!mail.text(8).isEmpty()) {
@@ -238,7 +242,7 @@ public final class MailClientCommand extends ClientCommand {
         }
         String choice = dialog.askLine("ask.reply").strip();
         if (choice.equals(dialog.text("key.delete"))) {
-            if (checked(client.call("APAGAR", mail.text(0))).isOk()) {
+            if (reportRefusal(client.call("APAGAR", mail.text(0))).isOk()) {
                 dialog.showMessage("deleted");
             }
         } else if (choice.equals("r")) {
@@ -247,8 +251,8 @@ public final class MailClientCommand extends ClientCommand {
         }
     }
 
-    /** Returns the date as people write it; the server separates its parts with hyphens. */
-    private static String date(String day) {
+    /** Formats the server's {@code dd-MM-yyyy} date with slashes. */
+    private static String formatDate(String day) {
         return day.replace('-', '/');
     }
 
@@ -280,11 +284,11 @@ public final class MailClientCommand extends ClientCommand {
     /** Searches the sent mails, and then the received ones. */
     private void search() throws IOException {
         String words = dialog.askLine("ask.words").strip();
-        Line sent = checked(client.call("BUSCAR", words));
+        Line sent = reportRefusal(client.call("BUSCAR", words));
         dialog.showMessage("found", sent.lines(1).size());
         for (Line mail : sent.lines(1)) {
             String state = dialog.text(mail.text(4).equals("recebido") ? "state.received" : "state.waiting");
-            dialog.showMessage("sent.line", date(mail.text(2)), mail.text(3), mail.text(0), mail.text(1), state);
+            dialog.showMessage("sent.line", formatDate(mail.text(2)), mail.text(3), mail.text(0), mail.text(1), state);
         }
         if (!words.isEmpty()) {
             dialog.showMessage("found.received");

@@ -49,7 +49,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
     }
 
     /** Returns a full name; throws a {@link Refusal} if it is invalid. */
-    static String checkedName(String name) {
+    static String validateName(String name) {
         long words = Arrays.stream(name.split(" +"))
                 .filter(word -> word.matches(".*\\p{L}.*\\p{L}.*"))
                 .count();
@@ -58,7 +58,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
     }
 
     /** Returns a user name in lower case; throws a {@link Refusal} if it is invalid. */
-    static String checkedUsername(String text) {
+    static String validateUsername(String text) {
         Refusal.unless(text.matches("[\\p{L}\\p{N}._-]{1,30}"), "400", "user.invalid");
         return text.toLowerCase(Locale.ROOT);
     }
@@ -85,9 +85,9 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         public Line answer(Line request) {
             return switch (request.verb()) {
                 case "TESTE" -> Line.ok("Serviço Disponível");
-                case "msgTeste" -> request; // the same test, by other clients
-                case "VERIFICAR" -> checkAvailable(checkedUsername(request.text(1)));
-                case "CADASTRO" -> register(request.text(1), checkedUsername(request.text(2)), request.text(3));
+                case "msgTeste" -> request; // third-party clients send this instead of TESTE
+                case "VERIFICAR" -> checkAvailable(validateUsername(request.text(1)));
+                case "CADASTRO" -> register(request.text(1), validateUsername(request.text(2)), request.text(3));
                 case "LOGIN" -> login(request.text(1).toLowerCase(Locale.ROOT), request.text(2));
                 case "ENVIAR" -> send(request);
                 case "RECEBER" -> receive();
@@ -109,7 +109,7 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         }
 
         private Line register(String name, String username, String password) {
-            checkedName(name);
+            validateName(name);
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
             boolean repeated = known.isPresent()
                     && known.get().name().equals(name)
@@ -125,11 +125,11 @@ record MailService(ClusterNode cluster, Clock clock, long quotaBytes, Passwords 
         private Line login(String username, String password) {
             user = null;
             Optional<Mailboxes.User> known = read(boxes -> boxes.findUser(username));
-            boolean right = passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
+            boolean correct = passwords.matches(username, password, known.map(Mailboxes.User::passwordHash));
             cluster.log()
                     .write("LOGIN " + username + " "
-                            + (right ? "ok" : cluster.log().text("log.failed")));
-            if (right) {
+                            + (correct ? "ok" : cluster.log().text("log.failed")));
+            if (correct) {
                 user = known.orElseThrow();
                 return Line.ok("Seja Bem Vindo", user.name());
             }

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Accounts and mails, inside one transaction: a mail is in the boxes of all its recipients, or in none.
+ * Stores accounts and mails within one transaction, so a mail reaches either all of its recipients or none.
  *
  * <p>A mail is identified by its sender and an id from the sender's client. In a box it has a number, which grows and is never
  * reused. It leaves the box only when the owner confirms that number. The owner may keep it on the server, as a complete copy
@@ -159,7 +159,7 @@ record Mailboxes(Sql db) {
             bytes += next[1];
             if (page.isEmpty() || bytes <= PAGE_BYTES) {
                 page.addAll(db.all(
-                        Mailboxes::line,
+                        Mailboxes::toLine,
                         "SELECT b.number, u.name, m.subject, m.day, m.time, m.sender, m.recipients, m.body, m.attachments"
                                 + WAITING,
                         owner,
@@ -170,7 +170,7 @@ record Mailboxes(Sql db) {
     }
 
     /** Returns all columns of a row as texts. */
-    private static Line line(ResultSet row) throws SQLException {
+    private static Line toLine(ResultSet row) throws SQLException {
         Object[] words = new Object[row.getMetaData().getColumnCount()];
         for (int i = 0; i < words.length; i++) {
             words[i] = row.getString(i + 1);
@@ -178,7 +178,7 @@ record Mailboxes(Sql db) {
         return Line.of(words);
     }
 
-    /** Removes a mail from a box, because it has arrived. */
+    /** Removes a mail from a box after the client has confirmed its receipt. */
     int confirm(String owner, long number) {
         return db.update("DELETE FROM boxes WHERE owner = ? AND number = ?", owner, number);
     }
@@ -197,32 +197,32 @@ record Mailboxes(Sql db) {
     /** Returns the next kept mails after a number, the oldest first, without their bodies. */
     List<Line> listKept(String owner, long after) {
         return db.all(
-                Mailboxes::line,
+                Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender FROM kept WHERE owner = ? AND number > ?"
                         + " ORDER BY number LIMIT " + MAX_LIST,
                 owner,
                 after);
     }
 
-    /** Does the same for the mails that contain these words. */
+    /** Like {@link #listKept}, but returns only mails whose sender name, subject or body contains the search text. */
     List<Line> searchKept(String owner, long after, String words) {
         String sql = "SELECT number FROM kept WHERE owner = ? AND number > ? ORDER BY number";
         return db.all(row -> row.getLong(1), sql, owner, after).stream()
                 .flatMap(number -> findKept(owner, number).stream())
-                .filter(mail -> contain(words, mail.text(1), mail.text(2), mail.raw(7)))
+                .filter(mail -> anyContains(words, mail.text(1), mail.text(2), mail.raw(7)))
                 .map(mail -> mail.slice(0, 6))
                 .limit(MAX_LIST)
                 .toList();
     }
 
     /** Whether one of these texts contains the words; accents and case are ignored. */
-    private static boolean contain(String words, String... texts) {
+    private static boolean anyContains(String words, String... texts) {
         return Stream.of(texts).anyMatch(text -> PlainText.fold(text).contains(PlainText.fold(words)));
     }
 
     Optional<Line> findKept(String owner, long number) {
         return db.first(
-                Mailboxes::line,
+                Mailboxes::toLine,
                 "SELECT number, name, subject, day, time, sender, recipients, body, attachments"
                         + " FROM kept WHERE owner = ? AND number = ?",
                 owner,
@@ -241,13 +241,13 @@ record Mailboxes(Sql db) {
         // the pattern accepts any character for a letter that may have an accent; the results are checked below
         String escaped = PlainText.fold(words).replaceAll("([!%_])", "!$1");
         String pattern = "%" + escaped.replaceAll("[aceinouy]|\\P{ASCII}", "_") + "%";
-        return db.all(Mailboxes::line, """
+        return db.all(Mailboxes::toLine, """
                         SELECT recipients, subject, day, time,
                             CASE WHEN EXISTS (SELECT 1 FROM boxes b WHERE b.sender = m.sender AND b.id = m.id)
                                 THEN 'a receber' ELSE 'recebido' END, body
                         FROM mails m WHERE sender = ? AND (LOWER(subject) LIKE ? ESCAPE '!' OR LOWER(body) LIKE ? ESCAPE '!')
                         ORDER BY millis DESC""", sender, pattern, pattern).stream()
-                .filter(mail -> contain(words, mail.text(1), mail.raw(5)))
+                .filter(mail -> anyContains(words, mail.text(1), mail.raw(5)))
                 .map(mail -> mail.slice(0, 5))
                 .limit(MAX_LIST)
                 .toList();

@@ -22,14 +22,14 @@ class MoneyTest {
                     0,01           | 1
                     """)
     void typedAmountIsParsed(String typed, long cents) {
-        assertThat(Money.cents(typed)).isEqualTo(cents);
+        assertThat(Money.parseCents(typed)).isEqualTo(cents);
     }
 
     @ParameterizedTest
     @ValueSource(
             strings = {"", "x", "-5", "1e9", "0", "1,005", "1.234", "1.23.45", "1.234.56", "5 reais", "12345678901"})
     void invalidOrAmbiguousAmountIsRejected(String typed) {
-        assertThatThrownBy(() -> Money.cents(typed)).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> Money.parseCents(typed)).isInstanceOf(Refusal.class);
     }
 
     @ParameterizedTest

@@ -245,9 +245,9 @@ class AccessProperties {
             Set<String> seen = new HashSet<>();
             List<String> proofs = new ArrayList<>(codes.get(Person.PATIENT));
             proofs.add(passwords.get(Person.PATIENT));
-            for (String proof : proofs) {
+            for (String credentials : proofs) {
                 Session session = clinic.newSession();
-                send(session, "LOGIN", CPF, proof);
+                send(session, "LOGIN", CPF, credentials);
                 Line found = send(session, "BUSCA", CPF);
                 for (int i = 1; found.verb().equals("OK-302") && i < found.size(); i += 7) {
                     seen.add(found.text(i + 4));

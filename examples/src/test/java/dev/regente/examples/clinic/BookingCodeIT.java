@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** BookingAccess to a booking by its code instead of a password, and the accepted forms of input. */
+/** Access to a booking by its code instead of a password, and the accepted forms of input. */
 class BookingCodeIT {
     private static final String PASSWORD = "secret1";
     private static final String GENERAL = "CLINICO GERAL";

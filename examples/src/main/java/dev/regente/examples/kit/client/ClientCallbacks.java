@@ -2,7 +2,7 @@ package dev.regente.examples.kit.client;
 
 import dev.regente.examples.kit.Line;
 
-/** Methods that a {@link ClusterClient} calls to ask its user, on the thread that uses the client. */
+/** Lets a {@link ClusterClient} ask its user what to do. The methods are called on the thread that uses the client. */
 public interface ClientCallbacks {
     /** The callbacks of a program without a user. */
     ClientCallbacks NONE = new ClientCallbacks() {};

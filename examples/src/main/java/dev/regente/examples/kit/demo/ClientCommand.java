@@ -21,7 +21,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The command {@code client} of each example: menus at a terminal. */
+/**
+ * The base class of each example's {@code client} command, which connects to the cluster and runs menus in a terminal.
+ */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class ClientCommand implements Callable<Integer> {
     private static final int DEFAULT_NODES = 3;

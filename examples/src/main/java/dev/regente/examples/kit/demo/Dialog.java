@@ -17,8 +17,8 @@ import java.util.function.Function;
 import javax.net.ssl.SSLException;
 
 /**
- * A dialog with the user at a terminal, in Portuguese or English. Each question can be left without an answer: with Enter, and
- * where they are no answer also with 0 and {@code sair}. Then the menu is shown again.
+ * Asks the user questions in a terminal, in Portuguese or English. The user can cancel a question and return to the
+ * menu by pressing Enter, or by typing 0 or {@code sair} if that is not a valid answer.
  */
 public final class Dialog implements ClientCallbacks {
     /** The names of the messages that say why a server or a file could not be used. */
@@ -37,7 +37,7 @@ public final class Dialog implements ClientCallbacks {
     /** Thrown at the end of input; ends the program. */
     public static final class EndOfInput extends RuntimeException {}
 
-    /** Thrown when the user leaves a question; the menu is shown again. */
+    /** Thrown when the user cancels a question, to return to the menu. */
     public static final class Back extends RuntimeException {}
 
     /** Creates a dialog with the messages of a client's package. */
@@ -77,7 +77,7 @@ public final class Dialog implements ClientCallbacks {
         return reply.isOk();
     }
 
-    /** Shows a refusal of this client itself. */
+    /** Shows a refusal that the client itself raised, without contacting the server. */
     public void showRefusal(Refusal refusal) {
         showRefusal(refusal.toLine(texts));
     }
@@ -102,7 +102,7 @@ public final class Dialog implements ClientCallbacks {
         return read(name, false, values);
     }
 
-    /** Asks for a text; 0 is no answer. */
+    /** Asks for a non-empty text. Typing 0 cancels the question. */
     public String ask(String name, Object... values) {
         return ask(
                 typed -> {
@@ -195,7 +195,9 @@ public final class Dialog implements ClientCallbacks {
         return texts.language();
     }
 
-    /** Only the same user may continue: nobody else may send the request that this user typed. */
+    /**
+     * Asks only for the password, not for the user name, so that the pending request cannot be sent as another user.
+     */
     @Override
     public Line loginAgain(Line login, Line refusal) {
         showRefusal(refusal);

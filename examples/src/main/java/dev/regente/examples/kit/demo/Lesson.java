@@ -15,7 +15,7 @@ import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 import javax.net.SocketFactory;
 
-/** A lesson on three real processes: prints each step and checks the results. */
+/** Runs a scripted demonstration on a cluster of three processes: prints each step and checks the results. */
 public final class Lesson implements AutoCloseable {
     static final int NODES = 3;
     private static final long TIMEOUT_MILLIS = 100_000;
@@ -27,7 +27,8 @@ public final class Lesson implements AutoCloseable {
     private final boolean showsProtocol;
     private boolean allPassed = true;
 
-    /** Starts the cluster, with all its files in a directory that {@link #close} deletes.
+    /**
+     * Starts the cluster. All its files are in a directory that {@link #close} deletes.
      *
      * @param showsProtocol whether to print the replies as they were sent, and the logs of the nodes
      */
@@ -68,37 +69,37 @@ public final class Lesson implements AutoCloseable {
         return true;
     }
 
-    /** Returns the sentence of this name in the language of the lesson, which is also that of the nodes' logs. */
-    public String text(String name, Object... values) {
-        return texts.textAsPrinted(name, values);
+    /** Returns the message with this key in the demonstration's language, which the nodes also use for their logs. */
+    public String text(String key, Object... values) {
+        return texts.textWithPlainNumbers(key, values);
     }
 
-    /** Prints the sentence of this name as the heading of the next step. */
-    public synchronized void showStep(String name, Object... values) {
+    /** Prints the message with this key as the heading of the next step. */
+    public synchronized void showStep(String key, Object... values) {
         out.println();
-        out.println("== " + text(name, values));
+        out.println("== " + text(key, values));
     }
 
-    /** Prints the sentence of this name below the heading of its step. */
-    public synchronized void show(String name, Object... values) {
-        out.println("   " + text(name, values));
+    /** Prints the message with this key below the current heading. */
+    public synchronized void show(String key, Object... values) {
+        out.println("   " + text(key, values));
     }
 
-    /** Prints the sentence of this name if a reply is the expected one, and else the reply itself. */
-    public synchronized void showReply(Line reply, boolean isExpected, String name, Object... values) {
+    /** Prints the message with this key if the reply was expected; otherwise prints the raw reply. */
+    public synchronized void showReply(Line reply, boolean isExpected, String key, Object... values) {
         if (!isExpected) {
             show("lesson.unexpected", reply);
             return;
         }
-        show(name, values);
+        show(key, values);
         if (showsProtocol) {
             out.println("     <- " + reply);
         }
     }
 
-    /** Prints whether the check with the sentence of this name passed. */
-    public synchronized void check(String name, boolean passed) {
-        out.println("   " + (passed ? "[ok]" : text("lesson.failed")) + " " + text(name));
+    /** Prints and records the result of a check, described by the message with this key. */
+    public synchronized void check(String key, boolean passed) {
+        out.println("   " + (passed ? "[ok]" : text("lesson.failed")) + " " + text(key));
         allPassed &= passed;
     }
 

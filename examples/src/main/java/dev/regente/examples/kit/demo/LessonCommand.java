@@ -8,7 +8,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command {@code demo} of each example, which runs the lesson of the command {@code server} beside it. */
+/** The {@code demo} command of each example. It runs the example's {@code server} command with {@code --demo}. */
 @Command(
         name = "demo",
         mixinStandardHelpOptions = true,

@@ -96,16 +96,16 @@ public final class LocalCluster implements AutoCloseable {
     public void start(int node) throws IOException {
         processes.start(node);
         long pid = processes.process(node).pid();
-        out.accept(texts.textAsPrinted("node.started", node, addresses.get(node - 1), pid));
+        out.accept(texts.textWithPlainNumbers("node.started", node, addresses.get(node - 1), pid));
     }
 
     /**
-     * Restarts nodes that end, until this cluster is closed. Returns if a node that ends never accepted clients: it would fail
-     * again.
+     * Restarts nodes that exit, until this cluster is closed. Returns early if a node exits without ever having
+     * accepted clients, because a restart would fail in the same way.
      *
      * @param seconds the interval between two checks
      */
-    void restartEndedNodes(int seconds) throws IOException, InterruptedException {
+    void restartExitedNodes(int seconds) throws IOException, InterruptedException {
         while (!closed.await(seconds, TimeUnit.SECONDS)) {
             for (int node : processes.ids()) {
                 if (!processes.runs(node)) {

@@ -49,8 +49,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
- * The command {@code server} of each example: one node ({@code --id}, {@code --peers}), or a cluster of processes on this
- * machine ({@code --nodes}).
+ * The base class of each example's {@code server} command. It runs either one node ({@code --id}, {@code --peers}) or a
+ * cluster of processes on this machine ({@code --nodes}).
  */
 @Command(mixinStandardHelpOptions = true, sortOptions = false)
 public abstract class ServerCommand implements Callable<Integer> {
@@ -212,11 +212,11 @@ public abstract class ServerCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        // the server logs by itself who leads: the library need not repeat it
+        // The server logs leadership changes itself, so the library's lines would be duplicates.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election.leader", "warn");
         require(language == null || language.matches("pt|en"), "--lang is pt or en");
-        String usual = demo ? Locale.getDefault().getLanguage() : "pt";
-        texts = new Messages(language == null ? usual : language, getClass());
+        String defaultLanguage = demo ? Locale.getDefault().getLanguage() : "pt";
+        texts = new Messages(language == null ? defaultLanguage : language, getClass());
         require(demo || !showsProtocol, "--protocol works only with --demo");
         if (demo) {
             require(id == null && peers == null, "--demo starts all nodes itself: without --id and --peers");
@@ -278,14 +278,17 @@ public abstract class ServerCommand implements Callable<Integer> {
                 "cluster.clients",
                 service,
                 cluster.addresses().stream().map(HostPort::toString).collect(Collectors.joining(","))));
-        out.println(texts.textAsPrinted(data == null ? "cluster.temporary" : "cluster.kept", shared));
+        out.println(texts.textWithPlainNumbers(data == null ? "cluster.temporary" : "cluster.kept", shared));
         String kill = ProcessCluster.canPause() ? "kill -9 PID" : "taskkill /F /PID PID";
         out.println(texts.text("cluster.kill", kill, RESTART_SECONDS));
-        cluster.restartEndedNodes(RESTART_SECONDS);
+        cluster.restartExitedNodes(RESTART_SECONDS);
         return CommandLine.ExitCode.USAGE;
     }
 
-    /** Returns the options for the process of a node: those typed for this command; all others have the same defaults. */
+    /**
+     * Returns the options for a node's process. Only options that the user typed are passed on, because the defaults
+     * are the same.
+     */
     private List<String> optionsOf(int node, Path shared) {
         List<String> options =
                 new ArrayList<>(List.of("--data", shared.toString(), "--demo-data", "--lang", texts.language()));
@@ -340,7 +343,7 @@ public abstract class ServerCommand implements Callable<Integer> {
                 LineServer server = new LineServer(addresses.get(id), encryption(), limits, log)) {
             Service nodeService = create(node);
             node.start(nodeService);
-            server.start(nodeService::newSession, mayFreeze ? new Freezer(node)::answer : node::answer);
+            server.start(nodeService::newSession, mayFreeze ? new WritePauser(node)::answer : node::answer);
             Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             spec.commandLine().getErr().println(service + ": " + halted.join());
             return 1;
@@ -349,7 +352,10 @@ public abstract class ServerCommand implements Callable<Integer> {
         }
     }
 
-    /** Returns an exception for status 1, after which a supervisor starts the node again, or for status 2. */
+    /**
+     * Returns the exception for a failed start. A temporary failure exits with status 1, so that a supervisor restarts
+     * the node; a configuration error exits with status 2.
+     */
     private static RuntimeException startFailure(String message, Exception cause, boolean temporary) {
         return temporary ? new IllegalStateException(message, cause) : new IllegalArgumentException(message, cause);
     }
@@ -388,10 +394,13 @@ public abstract class ServerCommand implements Callable<Integer> {
         return addresses;
     }
 
-    /** SQLite gives the files beside it the same permissions, but existing ones keep their own. */
+    /**
+     * Returns the SQLite file, restricted to its owner. New {@code -wal} and {@code -shm} files inherit its
+     * permissions, but existing ones must be restricted separately.
+     */
     private Path databaseFile() throws IOException {
-        for (String beside : new String[] {"-wal", "-shm"}) {
-            DataFiles.restrict(data.resolve(service + ".db" + beside));
+        for (String suffix : new String[] {"-wal", "-shm"}) {
+            DataFiles.restrict(data.resolve(service + ".db" + suffix));
         }
         return DataFiles.restrictFile(data.resolve(service + ".db"));
     }

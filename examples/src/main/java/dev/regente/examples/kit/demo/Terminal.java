@@ -17,7 +17,7 @@ import org.jline.reader.UserInterruptException;
 import org.jline.terminal.TerminalBuilder;
 
 /**
- * The terminal of the user, or a file or pipe in its place.
+ * The user's terminal, or the file or pipe that replaces it.
  *
  * @param lines the input
  * @param out the output
@@ -75,7 +75,7 @@ public record Terminal(Input lines, PrintStream out) {
                     .dumb(false)
                     .providers(TerminalBuilder.PROP_PROVIDER_EXEC)
                     .build();
-            if (terminal.getWidth() == 0) { // it cannot place a cursor
+            if (terminal.getWidth() == 0) { // line editing needs the terminal's width
                 terminal.close();
                 return Optional.empty();
             }
@@ -86,7 +86,7 @@ public record Terminal(Input lines, PrintStream out) {
                     .build();
             // a tab is part of the text: there is nothing to complete
             reader.getKeyMaps().get(LineReader.MAIN).bind(new Reference(LineReader.SELF_INSERT), "\t");
-            terminal.echo(false); // what is typed ahead may be the next password
+            terminal.echo(false); // input that is typed ahead may be a password
             return Optional.of((question, secret) -> {
                 try {
                     return reader.readLine(question, secret ? '*' : null);

@@ -1,2 +1,5 @@
-/** Makes the examples comfortable to try out: terminals, command lines, clusters on one machine, demonstrations. */
+/**
+ * Support code for trying out the examples: command lines, terminal menus, clusters on one machine and scripted
+ * demonstrations. None of it is needed to understand the election.
+ */
 package dev.regente.examples.kit.demo;

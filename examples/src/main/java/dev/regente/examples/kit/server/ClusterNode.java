@@ -32,7 +32,7 @@ public final class ClusterNode implements AutoCloseable {
     private final Object writeLock = new Object();
 
     private Service service;
-    /** The lead of this node, once its first transaction is committed; null if this node is not active. */
+    /** This node's leadership, set once its first transaction has committed; null if this node is not active. */
     private volatile Lead activeLead;
 
     private volatile Runnable beforeWrite = () -> {};
@@ -74,7 +74,10 @@ public final class ClusterNode implements AutoCloseable {
         return this;
     }
 
-    /** Serves requests after a first transaction, whose token locks out older leaders. If it fails, another node is elected. */
+    /**
+     * Commits a first transaction, whose token fences off older leaders, and then starts serving requests. If the
+     * transaction fails, the node steps down.
+     */
     private void activate(Lead lead) {
         store.write(lead.token(), db -> {
             service.prepareDatabase(db);
@@ -183,7 +186,10 @@ public final class ClusterNode implements AutoCloseable {
         return Line.ok(elements.toArray());
     }
 
-    /** Runs an action before each write, at the moment that only the guard protects: for demonstrations and tests. */
+    /**
+     * Sets a hook for demonstrations and tests. It runs between the leadership check and the write, where only fencing
+     * protects the data.
+     */
     public void beforeWrite(Runnable action) {
         beforeWrite = action;
     }
@@ -193,7 +199,7 @@ public final class ClusterNode implements AutoCloseable {
         election.control().isolate(isolated);
     }
 
-    /** Hands the lead over, if this node has it, and stops. */
+    /** Transfers leadership, if this node has it, and leaves the election. */
     @Override
     public void close() {
         activeLead = null;

@@ -10,13 +10,16 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
-/** Keeps the data of a server from other users of the machine: it contains names, CPFs, mails and balances. */
+/** Restricts a server's files to their owner, because they contain personal data such as names, mails and balances. */
 public final class DataFiles {
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
 
     private DataFiles() {}
 
-    /** Creates a directory for its owner alone. An existing one stays as it is, because it may have other files. */
+    /**
+     * Creates a directory that only its owner can access. An existing directory is left unchanged, because it may hold
+     * other files.
+     */
     public static Path createDirectory(Path directory) throws IOException {
         if (Files.isDirectory(directory)) {
             return directory;
@@ -29,7 +32,7 @@ public final class DataFiles {
         }
     }
 
-    /** Creates a file that only its owner can read, or takes an existing one from all others. */
+    /** Creates a file that only its owner can access, or restricts an existing one. */
     public static Path restrictFile(Path file) throws IOException {
         try {
             return restrict(Files.createFile(file));
@@ -38,7 +41,7 @@ public final class DataFiles {
         }
     }
 
-    /** Takes a file or directory from all other users. Nothing happens if it does not exist. */
+    /** Removes all permissions of the group and of other users. Does nothing if the path does not exist. */
     public static Path restrict(Path path) throws IOException {
         PosixFileAttributeView view = Files.getFileAttributeView(path, PosixFileAttributeView.class);
         if (view != null && Files.exists(path)) {
@@ -47,7 +50,7 @@ public final class DataFiles {
                 try {
                     view.setPermissions(permissions);
                 } catch (FileSystemException e) {
-                    return path; // it belongs to another user, who has decided on this
+                    return path; // another user owns the file and controls its permissions
                 }
             }
         }

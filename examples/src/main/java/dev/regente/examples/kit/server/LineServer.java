@@ -166,7 +166,7 @@ public final class LineServer implements AutoCloseable {
     public void close() {
         try {
             socket.close();
-            acceptor.join(); // until it ends, the system keeps the port
+            acceptor.join(); // the port stays bound until this thread exits
         } catch (IOException e) {
             log.writeMessage("log.close-failed", e.getMessage());
         } catch (InterruptedException e) {

@@ -47,12 +47,12 @@ public final class OperationLog implements AutoCloseable {
         this.file = file;
     }
 
-    /** Returns the sentence of this name in the language of the log. */
+    /** Returns the message with this key in the language of the log. */
     public String text(String name, Object... values) {
-        return texts.textAsPrinted(name, values);
+        return texts.textWithPlainNumbers(name, values);
     }
 
-    /** Writes the sentence of this name. */
+    /** Logs the message with this key. */
     public void writeMessage(String name, Object... values) {
         write(text(name, values));
     }
@@ -76,7 +76,7 @@ public final class OperationLog implements AutoCloseable {
         }
     }
 
-    /** Writes the result of an operation of a person, with only the first digits of the number that identifies them. */
+    /** Logs the result of a user's operation. The user's id is masked except for its first three characters. */
     public void write(String operation, String number, String result) {
         write(operation + " " + (number.length() <= 3 ? "" : number.substring(0, 3)) + "*** " + result);
     }

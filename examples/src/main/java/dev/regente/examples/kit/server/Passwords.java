@@ -84,11 +84,11 @@ public final class Passwords {
     }
 
     /**
-     * Accepts a login with something else than the password, such as a code, and forgets earlier wrong attempts.
+     * Records a successful login with another credential, such as a booking code, and resets the failed attempts.
      *
      * @throws Refusal with code 423 while the name is locked: a code may not be guessed more often than a password
      */
-    public void acceptOtherProof(String name) {
+    public void acceptOtherCredential(String name) {
         checkNotLocked(name);
         countAttempt(name, true);
     }

@@ -1,10 +1,10 @@
 package dev.regente.examples.kit.server;
 
-/** The service that a node runs. */
+/** The application that a {@link ClusterNode} runs, such as the bank or the mail server. */
 public interface Service {
     /**
-     * Prepares the database in the first transaction of a new active node, with its token: creates missing tables and all else
-     * that the first request needs. After this transaction no older node can write.
+     * Creates missing tables and initial data. Called in the first transaction of a newly elected node; once that has
+     * committed, no former leader can write.
      */
     void prepareDatabase(Sql db);
 

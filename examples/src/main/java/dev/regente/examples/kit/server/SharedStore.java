@@ -13,8 +13,8 @@ import org.sqlite.SQLiteDataSource;
 import org.sqlite.SQLiteErrorCode;
 
 /**
- * The database that all nodes share: a SQLite file for nodes on one machine, or PostgreSQL. Every write passes the guard, which
- * compares the writer's token inside the same transaction. Thread-safe.
+ * The database that all nodes share: a SQLite file for nodes on one machine, or PostgreSQL. Every write is fenced:
+ * {@link JdbcGuard} checks the writer's token in the same transaction. Thread-safe.
  */
 public final class SharedStore implements AutoCloseable {
     private static final int WAIT_MILLIS = 3000;
@@ -67,7 +67,10 @@ public final class SharedStore implements AutoCloseable {
         return source;
     }
 
-    /** Whether the database may be opened later although nobody changes the configuration. */
+    /**
+     * Returns whether a failure to open the database is temporary, so that a retry with the same configuration may
+     * succeed.
+     */
     public static boolean isTemporary(SQLException failure) {
         String state = String.valueOf(failure.getSQLState());
         return TEMPORARY_SQLITE_CODES.contains(failure.getErrorCode() & 0xFF)

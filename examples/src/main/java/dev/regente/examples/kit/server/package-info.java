@@ -1,2 +1,5 @@
-/** A server of which only the elected node writes: read {@link dev.regente.examples.kit.server.ClusterNode} first. */
+/**
+ * The building blocks of a server cluster in which only the elected node writes. Start with
+ * {@link dev.regente.examples.kit.server.ClusterNode}.
+ */
 package dev.regente.examples.kit.server;

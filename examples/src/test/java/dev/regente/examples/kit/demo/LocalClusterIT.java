@@ -29,7 +29,7 @@ class LocalClusterIT {
                 node -> List.of(),
                 output::add,
                 new Messages("pt", FailingNode.class))) {
-            cluster.restartEndedNodes(1);
+            cluster.restartExitedNodes(1);
         }
         assertThat(output).contains("--quota is at least 1").noneMatch(line -> line.contains("terminou"));
     }

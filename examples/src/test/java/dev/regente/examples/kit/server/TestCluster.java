@@ -7,7 +7,7 @@ import dev.regente.examples.kit.client.ClientCallbacks;
 import dev.regente.examples.kit.client.ClusterClient;
 import dev.regente.examples.kit.client.LineConnection;
 import dev.regente.examples.kit.client.TimingOutSockets;
-import dev.regente.examples.kit.demo.Freezer;
+import dev.regente.examples.kit.demo.WritePauser;
 import dev.regente.kit.FreePorts;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -115,7 +115,7 @@ public final class TestCluster implements AutoCloseable {
             running.put(id, new Node(log, shared, node, clients));
             Service served = services.apply(node);
             node.start(served);
-            clients.start(served::newSession, new Freezer(node)::answer);
+            clients.start(served::newSession, new WritePauser(node)::answer);
         } catch (ElectionStartException | SQLException e) {
             clients.close();
             throw new IOException(e.getMessage(), e);

@@ -7,14 +7,17 @@ import dev.regente.examples.kit.server.Session;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/** Lets a client pause the writes of a node, as a pause of its process would, at the worst moment. */
-public final class Freezer {
+/**
+ * Simulates a process pause for the fencing demonstration. On a client's request, it blocks the node's writes after the
+ * leadership check and before they reach the database.
+ */
+public final class WritePauser {
     private final ClusterNode node;
     /** Writes wait for this future. */
     private volatile CompletableFuture<Void> end = CompletableFuture.completedFuture(null);
 
-    /** Creates a freezer of this node's writes. */
-    public Freezer(ClusterNode node) {
+    /** Installs the hook that can block this node's writes. */
+    public WritePauser(ClusterNode node) {
         this.node = node;
         node.beforeWrite(this::awaitEnd);
     }
