@@ -135,7 +135,9 @@ record Accounts(Sql db, Clock clock) {
             case DEPOSITO -> post(order, order.cents());
             case SAQUE -> withdraw(order, dailyLimitCents);
             case TRANSFERENCIA -> transfer(order);
-            case RECEBIMENTO, TROCAR -> throw new IllegalArgumentException(order.kind() + " moves no money by itself");
+            case RECEBIMENTO, TROCAR ->
+                throw new IllegalArgumentException(
+                        order.kind() + " cannot be executed as an order; expected SAQUE, DEPOSITO or TRANSFERENCIA");
         });
     }
 

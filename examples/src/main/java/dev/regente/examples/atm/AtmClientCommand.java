@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "client",
         header = "Runs the cash machine in a terminal.",
-        description = "The cash machine at a terminal. It finds the active node from any node.")
+        description = "Runs the cash machine in a terminal. Given any node, it finds the coordinator.")
 public final class AtmClientCommand extends ClientCommand {
 
     @Override

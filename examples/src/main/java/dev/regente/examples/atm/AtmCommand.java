@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "atm",
         mixinStandardHelpOptions = true,
-        description = "A cash machine on several nodes; its lesson is fencing.",
+        description = "A cash machine on several nodes; demonstrates fencing.",
         subcommands = {AtmServerCommand.class, AtmClientCommand.class, LessonCommand.class})
 public final class AtmCommand {}

@@ -52,7 +52,7 @@ public final class AtmServerCommand extends ServerCommand {
         try {
             return Money.parseCents(dailyLimit);
         } catch (Refusal e) {
-            throw new IllegalArgumentException("--daily-limit is an amount like 1000,00, not " + dailyLimit, e);
+            throw new IllegalArgumentException("--daily-limit must be an amount like 1000,00, not " + dailyLimit, e);
         }
     }
 

@@ -11,7 +11,7 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 
 /** {@code regente clinic client}: the menus of a patient and of the staff. The server checks all rules. */
-@Command(name = "client", description = "Appointments at a terminal. It finds the active node from any node.")
+@Command(name = "client", description = "Runs the clinic's appointment client in a terminal.")
 public final class ClinicClientCommand extends ClientCommand {
     /** The number of elements of a booking in a reply. */
     private static final int BOOKING_SIZE = 7;

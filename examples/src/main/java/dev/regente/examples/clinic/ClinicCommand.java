@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "clinic",
         mixinStandardHelpOptions = true,
-        description = "A clinic's appointments on several nodes; its lesson is degraded mode.",
+        description = "A clinic's appointments on several nodes; demonstrates degraded mode.",
         subcommands = {ClinicServerCommand.class, ClinicClientCommand.class, LessonCommand.class})
 public final class ClinicCommand {}

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
         description = "Runs the clinic's server: one node, or with --nodes a cluster on this machine.",
         footer = {
             "",
-            "The user equipe sees all bookings; its password is REGENTE_STAFF_PASSWORD of the environment, and",
-            "equipe1 with --nodes or --demo-data unless that is set.",
+            "The staff user, equipe, sees all bookings. Set its password in REGENTE_STAFF_PASSWORD.",
+            "With --nodes or --demo-data, the default password is equipe1.",
             "Example: regente clinic server --nodes 3"
         })
 public final class ClinicServerCommand extends ServerCommand {
@@ -31,23 +31,25 @@ public final class ClinicServerCommand extends ServerCommand {
             names = "--capacity",
             paramLabel = "N",
             defaultValue = "5",
-            description = "Places in a day of a specialist (default: ${DEFAULT-VALUE}).")
+            description = "Appointments per specialist and day (default: ${DEFAULT-VALUE}).")
     private int capacity;
 
-    @Option(names = "--vacancy-first", description = "On a full day answer ERRO-110 even to a patient who is booked.")
+    @Option(
+            names = "--vacancy-first",
+            description = "On a full day, reply ERRO-110 (day is full) even if ERRO-111 (already booked) also applies.")
     private boolean vacancyFirst;
 
     @Option(names = "--shift-times", description = "After a cancellation, move later patients to earlier times.")
     private boolean shiftTimes;
 
-    @Option(names = "--open", description = "BUSCA and CANCEL without a login.")
+    @Option(names = "--open", description = "Let anyone look up (BUSCA) and cancel (CANCEL) bookings without a login.")
     private boolean open;
 
     @Option(
             names = "--specialty",
             paramLabel = "NAME=DAY",
             description =
-                    "A specialist and the day, such as PEDIATRA=SEGUNDA-FEIRA; may be repeated. Three unless set.")
+                    "A specialty and its weekday, such as PEDIATRA=SEGUNDA-FEIRA; repeatable (default: three sample specialties).")
     private List<String> specialties = new ArrayList<>();
 
     /** Creates the command. */
@@ -63,7 +65,7 @@ public final class ClinicServerCommand extends ServerCommand {
     @Override
     protected Service create(ClusterNode node) {
         if (capacity < 1 || capacity > 20) {
-            throw new IllegalArgumentException("--capacity is between 1 and 20, not " + capacity);
+            throw new IllegalArgumentException("--capacity must be between 1 and 20, not " + capacity);
         }
         List<Specialty> all = specialties.isEmpty()
                 ? Specialty.DEFAULTS

@@ -42,8 +42,8 @@ final class TypedDate {
         }
         Matcher dayFirst = DAY_FIRST.matcher(typed);
         if (!dayFirst.matches()) {
-            return today.with(TemporalAdjusters.nextOrSame(
-                    Specialty.parseWeekday(typed).orElseThrow(() -> new DateTimeException("no date: " + typed))));
+            return today.with(TemporalAdjusters.nextOrSame(Specialty.parseWeekday(typed)
+                    .orElseThrow(() -> new DateTimeException("not a date or a weekday: " + typed))));
         }
         if (dayFirst.group(3) == null) {
             LocalDate thisYear = LocalDate.of(today.getYear(), number(dayFirst, 2), number(dayFirst, 1));

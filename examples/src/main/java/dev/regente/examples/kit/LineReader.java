@@ -41,12 +41,12 @@ public final class LineReader {
         socket.setSoTimeout(Math.toIntExact(lineTimeout.toMillis()));
         for (; next != '\n'; next = in.read()) {
             if (next < 0) {
-                throw new EOFException("the last line has no end");
+                throw new EOFException("the connection was closed in the middle of a line");
             }
             line.write(next);
             Refusal.unless(line.size() <= maxBytes, "413", "line.too-long", String.valueOf(maxBytes));
             if (System.nanoTime() - deadline > 0) {
-                throw new SocketTimeoutException("the line did not end in time");
+                throw new SocketTimeoutException("the line was not complete after " + lineTimeout.toMillis() + " ms");
             }
         }
         return line.toByteArray();

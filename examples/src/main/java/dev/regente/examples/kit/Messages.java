@@ -62,7 +62,7 @@ public final class Messages {
         String sentence = bundles.stream()
                 .filter(bundle -> bundle.containsKey(name))
                 .findFirst()
-                .orElseThrow(() -> new MissingResourceException("no sentence " + name, "messages", name))
+                .orElseThrow(() -> new MissingResourceException("no message with the key " + name, "messages", name))
                 .getString(name);
         return new MessageFormat(sentence, locale).format(plain);
     }

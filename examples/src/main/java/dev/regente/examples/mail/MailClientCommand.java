@@ -22,7 +22,7 @@ import java.util.UUID;
 import picocli.CommandLine.Command;
 
 /** {@code regente mail client}: the menus of a mail program. Received mails stay on the server until they are deleted. */
-@Command(name = "client", description = "A mail program at a terminal. It finds the active node from any node.")
+@Command(name = "client", description = "Runs the mail client in a terminal.")
 public final class MailClientCommand extends ClientCommand {
     private static final long MAX_ATTACHMENT_BYTES = 1024 * 1024;
 

@@ -7,6 +7,6 @@ import picocli.CommandLine.Command;
 @Command(
         name = "mail",
         mixinStandardHelpOptions = true,
-        description = "E-mail on several nodes; its lesson is a single active worker with redelivery.",
+        description = "E-mail on several nodes; demonstrates a single active worker with redelivery.",
         subcommands = {MailServerCommand.class, MailClientCommand.class, LessonCommand.class})
 public final class MailCommand {}

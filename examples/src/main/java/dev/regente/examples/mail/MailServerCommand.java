@@ -23,10 +23,10 @@ public final class MailServerCommand extends ServerCommand {
             names = "--quota",
             paramLabel = "MB",
             defaultValue = "50",
-            description = "How much may wait in one box (default: ${DEFAULT-VALUE}).")
+            description = "The size limit of each mailbox, in megabytes (default: ${DEFAULT-VALUE}).")
     private int quotaMegabytes;
 
-    @Option(names = "--hide-reason", description = "A failed login does not say whether the account exists.")
+    @Option(names = "--hide-reason", description = "Do not reveal in a failed login whether the account exists.")
     private boolean hideReason;
 
     /** Creates the command. */
@@ -42,7 +42,7 @@ public final class MailServerCommand extends ServerCommand {
     @Override
     protected Service create(ClusterNode node) {
         if (quotaMegabytes < 1) {
-            throw new IllegalArgumentException("--quota is at least 1, not " + quotaMegabytes);
+            throw new IllegalArgumentException("--quota must be at least 1, not " + quotaMegabytes);
         }
         return new MailService(node, clock(), quotaMegabytes * MEGABYTE, passwords(), !hideReason);
     }

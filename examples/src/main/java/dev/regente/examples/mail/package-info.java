@@ -1,5 +1,5 @@
 /**
- * A mail server of which one node at a time is active. Its lesson is <em>a single active worker with redelivery</em>: a mail is
+ * A mail server of which one node at a time is active. It demonstrates <em>a single active worker with redelivery</em>: a mail is
  * delivered again until the client confirms it, so no mail is lost, whenever a node fails.
  */
 package dev.regente.examples.mail;

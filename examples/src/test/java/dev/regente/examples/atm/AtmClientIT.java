@@ -114,10 +114,10 @@ class AtmClientIT {
                             "Logged in.",
                             "[1] Balance",
                             "Balance: R$ 899,00",
-                            "not an amount: write it like 50,00",
-                            "Above the daily limit: today R$ 899,50 are left",
+                            "invalid amount: write it like 50,00",
+                            "Daily limit exceeded: you can withdraw R$ 899,50 more today",
                             "there is no such account",
-                            "a password has 6 to 72 characters",
+                            "the password must have 6 to 72 characters",
                             "Good-bye.");
         }
     }

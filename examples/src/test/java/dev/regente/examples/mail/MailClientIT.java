@@ -140,8 +140,8 @@ class MailClientIT {
             assertThat(runClient(cluster, 2, script))
                     .containsSubsequence(
                             "O assunto passa de 200",
-                            "Não há o arquivo no such file",
-                            "Ninguém responde ainda.",
+                            "O arquivo no such file não existe",
+                            "Nenhum servidor respondeu ainda.",
                             "Destinatário Inexistente",
                             "Outros destinatários do mesmo e-mail",
                             "E-mail enviado com sucesso",
@@ -198,7 +198,7 @@ class MailClientIT {
     void passwordsAreNotSentInClearTextToOtherMachines() throws IOException {
         try (TestCluster cluster = start()) {
             assertThat(runClient(cluster, "1", "192.0.2.1", "", "3", "0"))
-                    .containsSubsequence("Para 192.0.2.1, use a opção --tls.", "Aponte primeiro o servidor");
+                    .containsSubsequence("Para conectar a 192.0.2.1, use a opção --tls.", "Aponte primeiro o servidor");
         }
     }
 

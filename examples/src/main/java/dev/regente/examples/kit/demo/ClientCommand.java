@@ -34,7 +34,8 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Option(
             names = "--servers",
             paramLabel = "LIST",
-            description = "HOST:PORT,... of nodes; one that answers is enough. By default three nodes on this machine.")
+            description =
+                    "The nodes' addresses, as HOST:PORT,...; one reachable node is enough (default: three nodes on this machine).")
     private String servers;
 
     @Option(names = "--lang", paramLabel = "pt|en", description = "Language of the menus; by default the system's.")
@@ -43,7 +44,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Option(
             names = "--tls",
             paramLabel = "FILE",
-            description = "Encrypt, and accept the server's certificate if it is in this file or signed by one (PEM).")
+            description = "Use TLS, and trust the certificates in this PEM file and those that they signed.")
     private Path tls;
 
     @Option(
@@ -79,7 +80,7 @@ public abstract class ClientCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (language != null && !language.matches("pt|en")) {
-            throw new ParameterException(spec.commandLine(), "--lang is pt or en");
+            throw new ParameterException(spec.commandLine(), "--lang must be pt or en, not " + language);
         }
         Messages texts = new Messages(language == null ? Locale.getDefault().getLanguage() : language, getClass());
         Dialog terminalDialog = new Dialog(texts, Terminal.ofSystem());

@@ -17,7 +17,7 @@ public final class CommandRunner {
         return new CommandLine(command)
                 .setParameterExceptionHandler((e, args) -> {
                     String name = e.getCommandLine().getCommandSpec().qualifiedName();
-                    e.getCommandLine().getErr().println(name + ": " + onOneLine(e) + "; " + name + " --help explains");
+                    e.getCommandLine().getErr().println(name + ": " + onOneLine(e) + "; see " + name + " --help");
                     return ExitCode.USAGE;
                 })
                 .setExecutionExceptionHandler((e, line, parsed) -> {

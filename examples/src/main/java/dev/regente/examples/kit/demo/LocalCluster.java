@@ -89,7 +89,8 @@ public final class LocalCluster implements AutoCloseable {
                 .filter(port -> IntStream.range(port, port + nodes)
                         .allMatch(each -> free.contains(each) && free.contains(each + ELECTION_PORT_OFFSET)))
                 .findFirst()
-                .orElseThrow(() -> new IOException("no free ports for " + nodes + " nodes"));
+                .orElseThrow(() -> new IOException(
+                        "found no free ports for " + nodes + " nodes; choose the first one with --port"));
     }
 
     /** Starts a node that is not running. */
@@ -153,7 +154,8 @@ public final class LocalCluster implements AutoCloseable {
         for (HostPort node : addresses) {
             while (!knowsCoordinator(node) && !closed.await(100, TimeUnit.MILLISECONDS)) {
                 if (System.nanoTime() - deadline > 0) {
-                    throw new IOException("the node at " + node + " knows no coordinator");
+                    throw new IOException(
+                            "the node at " + node + " still knows no coordinator after " + TIMEOUT.toSeconds() + " s");
                 }
             }
         }

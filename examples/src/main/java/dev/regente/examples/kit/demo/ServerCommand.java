@@ -88,22 +88,28 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--peers",
             paramLabel = "LIST",
-            description = "Where the nodes elect, with this one: 1=HOST:PORT,2=HOST:PORT,...; the same on all nodes.")
+            description =
+                    "The election addresses of all nodes, including this one: 1=HOST:PORT,2=HOST:PORT,...; the same on all nodes.")
     private String peers;
 
     @Option(
             names = "--port",
             paramLabel = "BASE",
-            description = "Node K answers clients on port BASE + K - 1 of its host; the usual port unless set.")
+            description =
+                    "Node K answers clients on port BASE + K - 1 of its host (default BASE: 50000 for atm, 8888 for mail, 9000 for clinic).")
     private Integer port;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "Where the data is; shared by the nodes of a machine.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "The data directory. Nodes on the same machine share it.")
     private Path data;
 
     @Option(
             names = "--store",
             paramLabel = "URL",
-            description = "jdbc:postgresql://HOST/NAME?user=...; a SQLite file in --data unless set.")
+            description =
+                    "The shared database, as jdbc:postgresql://HOST/NAME?user=... (default: a SQLite file in --data).")
     private String store;
 
     @Option(
@@ -123,7 +129,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             names = "--connections",
             paramLabel = "N",
             defaultValue = "2000",
-            description = "How many clients at a time (default: ${DEFAULT-VALUE}).")
+            description = "The maximum number of client connections (default: ${DEFAULT-VALUE}).")
     private int connections;
 
     @Option(
@@ -151,8 +157,8 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Also write every event of the election to this file (of node K of a cluster: FILE with -K"
-                    + " before its extension); regente sim view shows those of all nodes together.")
+            description = "Also write every election event to this file. With --nodes, node K adds -K to the"
+                    + " file name. View the files together with regente sim view.")
     private Path trace;
 
     @Option(names = "--demo", description = "Run a walk-through on three processes, and exit.")
@@ -170,10 +176,13 @@ public abstract class ServerCommand implements Callable<Integer> {
     @Option(names = "--demo-data", description = "Fill an empty system with sample data.")
     private boolean demoData;
 
-    @Option(names = "--may-freeze", hidden = true, description = "A client may stop this node for a while.")
+    @Option(
+            names = "--may-freeze",
+            hidden = true,
+            description = "Let clients pause this node's writes, for the demonstration.")
     private boolean mayFreeze;
 
-    @Option(names = "--with-parent", hidden = true, description = "End when the standard input ends.")
+    @Option(names = "--with-parent", hidden = true, description = "Exit when standard input is closed.")
     private boolean withParent;
 
     private Messages texts;
@@ -214,29 +223,35 @@ public abstract class ServerCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         // The server logs leadership changes itself, so the library's lines would be duplicates.
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.dev.regente.election.leader", "warn");
-        require(language == null || language.matches("pt|en"), "--lang is pt or en");
+        require(language == null || language.matches("pt|en"), "--lang must be pt or en, not " + language);
         String defaultLanguage = demo ? Locale.getDefault().getLanguage() : "pt";
         texts = new Messages(language == null ? defaultLanguage : language, getClass());
         require(demo || !showsProtocol, "--protocol works only with --demo");
         if (demo) {
-            require(id == null && peers == null, "--demo starts all nodes itself: without --id and --peers");
-            require(nodes == null || nodes == Lesson.NODES, "the lesson of --demo is for " + Lesson.NODES + " nodes");
-            require(data == null && store == null, "--demo begins with an empty store: without --data and --store");
+            require(id == null && peers == null, "--demo starts all nodes itself: remove --id and --peers");
+            require(
+                    nodes == null || nodes == Lesson.NODES,
+                    "--demo always runs " + Lesson.NODES + " nodes: remove --nodes");
+            require(data == null && store == null, "--demo uses a temporary database: remove --data and --store");
             return runDemo();
         }
         if (nodes != null) {
-            require(id == null && peers == null, "--nodes starts all nodes itself: without --id and --peers");
-            require(nodes >= 1 && nodes <= MAX_NODES, "--nodes is between 1 and " + MAX_NODES + ", not " + nodes);
+            require(id == null && peers == null, "--nodes starts all nodes itself: remove --id and --peers");
+            require(nodes >= 1 && nodes <= MAX_NODES, "--nodes must be between 1 and " + MAX_NODES + ", not " + nodes);
             return runCluster();
         }
         require(
                 id != null && peers != null,
                 "give --nodes 3 for a cluster on this machine, or --id and --peers for one node");
         require(data != null, "give --data, the directory of this node's data");
-        require(store == null || store.startsWith("jdbc:postgresql:"), "--store is like jdbc:postgresql://HOST/NAME");
-        require(passwordCost >= 4 && passwordCost <= 20, "--password-cost is between 4 and 20, not " + passwordCost);
-        require(connections >= 1, "--connections is at least 1, not " + connections);
-        require(idleSeconds >= 1, "--idle is at least 1, not " + idleSeconds);
+        require(
+                store == null || store.startsWith("jdbc:postgresql:"),
+                "--store must be a PostgreSQL URL like jdbc:postgresql://HOST/NAME");
+        require(
+                passwordCost >= 4 && passwordCost <= 20,
+                "--password-cost must be between 4 and 20, not " + passwordCost);
+        require(connections >= 1, "--connections must be at least 1, not " + connections);
+        require(idleSeconds >= 1, "--idle must be at least 1, not " + idleSeconds);
         try {
             return runNode();
         } catch (ElectionStartException | IOException e) {
@@ -348,7 +363,7 @@ public abstract class ServerCommand implements Callable<Integer> {
             spec.commandLine().getErr().println(service + ": " + halted.join());
             return 1;
         } catch (SQLException e) {
-            throw startFailure("the store cannot be opened: " + e.getMessage(), e, SharedStore.isTemporary(e));
+            throw startFailure("the database cannot be opened: " + e.getMessage(), e, SharedStore.isTemporary(e));
         }
     }
 

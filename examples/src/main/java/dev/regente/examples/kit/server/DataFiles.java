@@ -28,7 +28,7 @@ public final class DataFiles {
             createDirectory(directory.toAbsolutePath().getParent());
             return restrict(Files.createDirectories(directory));
         } catch (FileSystemException e) {
-            throw new IOException("the directory " + directory + " cannot be made", e);
+            throw new IOException("the directory " + directory + " cannot be created", e);
         }
     }
 

@@ -80,7 +80,7 @@ public final class LineServer implements AutoCloseable {
         }
         if (tls.isEmpty() && !resolved.getAddress().isLoopbackAddress()) {
             throw new IllegalArgumentException(
-                    "passwords travel in clear text only on this machine: use an address such as 127.0.0.1, not "
+                    "passwords must not leave this machine unencrypted: use an address such as 127.0.0.1, not "
                             + address.host() + ", or give a certificate with --tls");
         }
         timer.setRemoveOnCancelPolicy(true);

@@ -109,7 +109,7 @@ class TlsIT {
     void serverWithoutCertificateMustUseLoopbackAddress() {
         assertThatThrownBy(() -> server(new HostPort("0.0.0.0", address.port()), "", LineServer.Limits.DEFAULT))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("passwords travel in clear text only on this machine")
+                .hasMessageContaining("passwords must not leave this machine unencrypted")
                 .hasMessageContaining("--tls");
     }
 

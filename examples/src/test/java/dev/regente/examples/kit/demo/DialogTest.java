@@ -33,7 +33,8 @@ class DialogTest {
             ByteArrayOutputStream shown = new ByteArrayOutputStream();
             dialog(language, shown).showRefusal(refusal);
             assertThat(shown.toString(StandardCharsets.UTF_8))
-                    .startsWith(language.equals("pt") ? "a senha deve ter de 6 a 72" : "a password has 6 to 72");
+                    .startsWith(
+                            language.equals("pt") ? "a senha deve ter de 6 a 72" : "the password must have 6 to 72");
         }
     }
 }

@@ -13,7 +13,7 @@ class LocalClusterIT {
     /** A node that rejects its options. */
     static final class FailingNode {
         public static void main(String[] args) {
-            System.out.println("--quota is at least 1");
+            System.out.println("--quota must be at least 1");
             System.exit(2);
         }
     }
@@ -31,6 +31,6 @@ class LocalClusterIT {
                 new Messages("pt", FailingNode.class))) {
             cluster.restartExitedNodes(1);
         }
-        assertThat(output).contains("--quota is at least 1").noneMatch(line -> line.contains("terminou"));
+        assertThat(output).contains("--quota must be at least 1").noneMatch(line -> line.contains("terminou"));
     }
 }
