@@ -9,8 +9,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * One direction of a {@link FaultProxy}: the faults of the bytes that travel this way, on all its connections. Faults
- * can be set and changed at any time, from any thread. They take effect at once for all that has not yet passed.
+ * One direction of a {@link FaultProxy}. Its faults apply to the bytes that travel this way on all connections. They
+ * can be changed at any time from any thread, and take effect immediately for bytes that have not been forwarded yet.
  */
 public final class Direction {
     private final SplittableRandom random;
@@ -36,10 +36,15 @@ public final class Direction {
         return delay(time, time);
     }
 
-    /** Delays each piece by a random time within these limits, drawn from the proxy's seed. The order remains. */
+    /**
+     * Delays each chunk of data by a random time within these limits, drawn from the proxy's seed. The order of the
+     * bytes is preserved.
+     */
     public Direction delay(Duration least, Duration most) {
         if (least.isNegative() || most.compareTo(least) < 0) {
-            throw new IllegalArgumentException("a delay from " + least + " to " + most);
+            throw new IllegalArgumentException(
+                    "the minimum delay must be from zero to the maximum delay, but got minimum " + least
+                            + " and maximum " + most);
         }
         return change(() -> {
             leastDelayNanos = least.toNanos();
@@ -50,7 +55,8 @@ public final class Direction {
     /** Limits each connection to {@code perSecond} bytes a second; 0 lifts the limit. */
     public Direction throttle(long perSecond) {
         if (perSecond < 0) {
-            throw new IllegalArgumentException(perSecond + " bytes a second");
+            throw new IllegalArgumentException(
+                    "the rate limit must be 0 (unlimited) or more bytes per second, not " + perSecond);
         }
         return change(() -> bytesPerSecond = perSecond);
     }
@@ -75,7 +81,7 @@ public final class Direction {
     /** Resets a connection, once, when {@code bytes} more bytes have passed this way on all connections together. */
     public Direction resetAfter(long bytes) {
         if (bytes < 0) {
-            throw new IllegalArgumentException(bytes + " bytes");
+            throw new IllegalArgumentException("the number of bytes before the reset must be 0 or more, not " + bytes);
         }
         return change(() -> bytesLeft = bytes);
     }
@@ -173,27 +179,27 @@ public final class Direction {
     }
 
     /** What happens to the next bytes. */
-    enum Fate {
+    enum Action {
         PASS,
-        LOSE,
+        DROP,
         RESET
     }
 
     /**
      * A decision about the next bytes.
      *
-     * @param fate what happens to them; with {@link Fate#RESET} they still pass
-     * @param bytes to how many it applies, from 0 to those offered
+     * @param action what happens to the bytes; with {@link Action#RESET} they are forwarded before the connection is reset
+     * @param bytes how many of the offered bytes the decision covers
      * @param pauseNanos how long the bytes after them have to wait
      */
-    record Verdict(Fate fate, int bytes, long pauseNanos) {}
+    record Decision(Action action, int bytes, long pauseNanos) {}
 
-    Verdict decide(Pipe pipe, int offered) {
+    Decision decide(Pipe pipe, int offered) {
         return locked(() -> {
             if (blackHole) {
                 // under the lock, so that the next heal resets the connection
                 pipe.markLost();
-                return new Verdict(Fate.LOSE, offered, 0);
+                return new Decision(Action.DROP, offered, 0);
             }
             int bytes = offered;
             long pause = 0;
@@ -202,16 +208,16 @@ public final class Direction {
                 bytes = (int) Math.min(offered, Math.max(1, bytesPerSecond / 20));
                 pause = bytes * 1_000_000_000L / bytesPerSecond;
             }
-            Fate fate = Fate.PASS;
+            Action action = Action.PASS;
             if (bytes >= bytesLeft) {
                 bytes = (int) bytesLeft;
                 bytesLeft = Long.MAX_VALUE;
-                fate = Fate.RESET;
+                action = Action.RESET;
             } else if (bytesLeft != Long.MAX_VALUE) {
                 bytesLeft -= bytes;
             }
             passed += bytes;
-            return new Verdict(fate, bytes, pause);
+            return new Decision(action, bytes, pause);
         });
     }
 }

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Reports and repeats failed runs. */
+/** Saves a failed simulation run and describes it in the test's error, and replays a saved run on request. */
 final class FailedRuns {
     private static final Set<String> TEST_ANNOTATIONS =
             Set.of("Property", "Example", "Test", "ParameterizedTest", "RepeatedTest");
@@ -29,9 +29,9 @@ final class FailedRuns {
     private FailedRuns() {}
 
     /**
-     * Saves the run, and returns a message with the violation, the commands that repeat it, and how it ended.
+     * Saves the run, and returns a message with the violation, the commands that replay the run, and its last events.
      *
-     * @param test the failed test, as Surefire selects it, so that no other test repeats the run; empty if not known
+     * @param test the Surefire selector of the failed test, so that no other test replays the run; empty if unknown
      */
     static String report(
             ScenarioRun run,
@@ -113,12 +113,13 @@ final class FailedRuns {
     }
 
     /** Returns the recorded run that {@code -Dregente.replay} names; null if the property is not set. */
-    static RunFile requested() {
+    static RunFile loadRequestedReplay() {
         String name = System.getProperty("regente.replay", "");
         try {
             return name.isBlank() ? null : RunFiles.load(Path.of(name));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read the run " + Path.of(name), e);
+            throw new UncheckedIOException(
+                    "cannot read the recorded run " + Path.of(name) + " given in -Dregente.replay", e);
         }
     }
 }

@@ -4,7 +4,7 @@ package dev.regente.kit;
 public enum FaultKind {
     /** A process crashes, loses its unsynced writes and restarts, often within milliseconds. Rarely all do. */
     CRASH,
-    /** A process stands still, as in a long garbage collection. */
+    /** A process is paused, as during a long garbage collection. */
     PAUSE,
     /** The nodes split into two groups, or lose single links in both directions. */
     PARTITION,

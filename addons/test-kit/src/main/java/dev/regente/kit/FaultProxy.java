@@ -127,7 +127,8 @@ public final class FaultProxy implements AutoCloseable {
         try {
             // the socket accepts connections until its thread has left the system call
             if (!acceptEnded.await(CONNECT_MILLIS, TimeUnit.MILLISECONDS)) {
-                throw new IllegalStateException("the server socket did not close");
+                throw new IllegalStateException(
+                        "the proxy's server socket did not close within " + CONNECT_MILLIS + " ms");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -189,7 +190,7 @@ public final class FaultProxy implements AutoCloseable {
         try {
             socket.close();
         } catch (Exception e) {
-            throw new IllegalStateException("cannot close the socket", e);
+            throw new IllegalStateException("the proxy cannot close " + socket, e);
         }
     }
 

@@ -59,7 +59,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
                 .boxed()
                 .toList();
         if (sizes.stream().anyMatch(size -> size < 1 || size > MOST_NODES)) {
-            throw new IllegalArgumentException("a cluster has 1 to " + MOST_NODES + " nodes, not " + sizes);
+            throw new IllegalArgumentException("a cluster must have 1 to " + MOST_NODES + " nodes, not " + sizes);
         }
         Set<FaultKind> usual = EnumSet.range(FaultKind.CRASH, FaultKind.LEADERSHIP_TRANSFER);
         return new FaultScenarios(
@@ -77,7 +77,10 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         return new FaultScenarios(sizes, listOf(name, others), levels, kinds, duration, settings, operations);
     }
 
-    /** Runs your own election algorithm. Nothing is claimed for it, so say what must hold with {@link #always} or {@link #eventually}. */
+    /**
+     * Runs your own election algorithm. No guarantees are checked for it by default, so state what must hold with
+     * {@link #always} or {@link #eventually}.
+     */
     public FaultScenarios kernel(Class<? extends Kernel<?>> type) {
         return algorithm("class:" + type.getName());
     }
@@ -87,10 +90,13 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
         return new FaultScenarios(sizes, algorithms, listOf(level, others), kinds, duration, settings, operations);
     }
 
-    /** Draws only these kinds of fault. Each scenario leaves out some of them, because a few kinds find bugs that all together hide. */
+    /**
+     * Restricts the faults to these kinds. Each scenario uses a random subset of them, because some bugs are masked
+     * when all kinds occur together.
+     */
     public FaultScenarios faults(FaultKind... only) {
         if (only.length == 0) {
-            throw new IllegalArgumentException("name at least one kind of fault");
+            throw new IllegalArgumentException("faults(...) needs at least one FaultKind");
         }
         return new FaultScenarios(
                 sizes, algorithms, levels, EnumSet.copyOf(List.of(only)), duration, settings, operations);
@@ -99,7 +105,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
     /** Sets the virtual time within which faults begin and end, from a second to an hour. */
     public FaultScenarios lasting(Duration time) {
         if (time.compareTo(SHORTEST) < 0 || time.compareTo(LONGEST) > 0) {
-            throw new IllegalArgumentException("faults last from a second to an hour, not " + time);
+            throw new IllegalArgumentException(
+                    "the duration given to lasting(...) must be from one second to one hour, not " + time);
         }
         return new FaultScenarios(sizes, algorithms, levels, kinds, time, settings, operations);
     }
@@ -138,7 +145,8 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
      */
     public FaultScenarios operations(Arbitrary<? extends Ask> operation, Duration interval) {
         if (interval.toMillis() < 1) {
-            throw new IllegalArgumentException("the interval of operations is at least a millisecond, not " + interval);
+            throw new IllegalArgumentException(
+                    "the interval between operations must be at least one millisecond, not " + interval);
         }
         Operations.Source source = new Operations.Source(
                 interval.toNanos(),
@@ -148,7 +156,7 @@ public final class FaultScenarios extends ArbitraryDecorator<FaultScenario> {
 
     /** Returns the scenario of this seed. The same settings, seed and version of Regente give the same scenario. */
     public FaultScenario draw(long seed) {
-        ScenarioDraw draw = new ScenarioDraw(seed, kinds, duration.toNanos());
+        ScenarioGenerator draw = new ScenarioGenerator(seed, kinds, duration.toNanos());
         return draw.scenario(draw.oneOf(sizes), draw.oneOf(algorithms), draw.oneOf(levels), settings, operations);
     }
 

@@ -10,9 +10,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The network of a cluster on this machine, whose nodes are numbered from 1, with a {@link FaultProxy} between any two:
- * each node gets the addresses of proxies instead of the others'. Made for clusters in which the node with the higher
- * number opens the connection.
+ * A network with injectable faults for a cluster on this machine. It puts a {@link FaultProxy} between every pair of
+ * nodes, and gives each node the proxies' addresses in place of its peers'. Nodes are numbered from 1, and the node
+ * with the higher number must open the connection.
  *
  * <pre>{@code
  * try (FaultyNetwork network = FaultyNetwork.of(3, 42)) {
@@ -56,7 +56,7 @@ public final class FaultyNetwork implements AutoCloseable {
 
     private static void checkSize(int nodes) {
         if (nodes < 2 || nodes > 16) {
-            throw new IllegalArgumentException("2 to 16 nodes, not " + nodes);
+            throw new IllegalArgumentException("a FaultyNetwork must have 2 to 16 nodes, not " + nodes);
         }
     }
 
@@ -64,7 +64,7 @@ public final class FaultyNetwork implements AutoCloseable {
     public String peers(int self) {
         StringJoiner list = new StringJoiner(",");
         for (int node = 1; node <= nodes; node++) {
-            FaultProxy proxy = proxies[checked(self)][node];
+            FaultProxy proxy = proxies[requireNode(self)][node];
             list.add(node + "=127.0.0.1:" + (proxy == null ? ports.get(node - 1) : proxy.port()));
         }
         return list.toString();
@@ -77,7 +77,7 @@ public final class FaultyNetwork implements AutoCloseable {
     }
 
     private FaultProxy between(int one, int other) {
-        if (checked(one) == checked(other)) {
+        if (requireNode(one) == requireNode(other)) {
             throw new IllegalArgumentException("node " + one + " has no link with itself");
         }
         return proxies[Math.max(one, other)][Math.min(one, other)];
@@ -115,15 +115,16 @@ public final class FaultyNetwork implements AutoCloseable {
         all().forEach(FaultProxy::close);
     }
 
-    private int checked(int node) {
+    private int requireNode(int node) {
         if (node < 1 || node > nodes) {
-            throw new IllegalArgumentException("there is no node " + node);
+            throw new IllegalArgumentException(
+                    "there is no node " + node + "; the nodes are numbered from 1 to " + nodes);
         }
         return node;
     }
 
     private IntStream others(int node) {
-        return IntStream.rangeClosed(1, nodes).filter(other -> other != checked(node));
+        return IntStream.rangeClosed(1, nodes).filter(other -> other != requireNode(node));
     }
 
     private Stream<FaultProxy> all() {

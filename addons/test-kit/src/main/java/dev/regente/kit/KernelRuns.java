@@ -15,10 +15,13 @@ import java.util.function.Consumer;
 
 /** The runs of a {@link KernelTest}. They start when {@link #check} or {@link #forEach} is called. */
 public final class KernelRuns {
-    /** The share of events that some runs handle twice: a field that save() omits may matter only in few states. */
+    /**
+     * The share of events, in parts per million, that the determinism check handles a second time from saved state. It
+     * is high because a field that save() omits may matter in only a few states.
+     */
     private static final int HANDLED_TWICE_PPM = 500_000;
 
-    private static final int MOST_HANDLED_TWICE = 20;
+    private static final int MAX_RUNS_HANDLED_TWICE = 20;
 
     private final Class<?> kernel;
     private final Scenario scenario;
@@ -28,17 +31,17 @@ public final class KernelRuns {
     private boolean replayed;
 
     /** @param test the name by which Surefire selects the test; empty if it has none */
-    KernelRuns(KernelTest wanted, String test) throws IOException {
+    KernelRuns(KernelTest annotation, String test) throws IOException {
         List<ScenarioSetting> settings = new ArrayList<>();
         settings.add(new ScenarioSetting(
-                "cluster.algorithm", "class:" + wanted.kernel().getName()));
-        for (String text : wanted.set()) {
+                "cluster.algorithm", "class:" + annotation.kernel().getName()));
+        for (String text : annotation.set()) {
             settings.add(ScenarioSetting.parse(text));
         }
-        this.kernel = wanted.kernel();
-        this.scenario = ScenarioSource.find(wanted.scenario()).scenario(settings);
-        this.firstSeed = wanted.firstSeed();
-        this.runs = wanted.runs();
+        this.kernel = annotation.kernel();
+        this.scenario = ScenarioSource.find(annotation.scenario()).scenario(settings);
+        this.firstSeed = annotation.firstSeed();
+        this.runs = annotation.runs();
         this.test = test;
     }
 
@@ -47,9 +50,12 @@ public final class KernelRuns {
         return scenario;
     }
 
-    /** Returns whether {@code -Dregente.replay=FILE} is set. Repeats the run in that file if it is of this kernel. */
+    /**
+     * Replays the run that {@code -Dregente.replay=FILE} names, if it is a run of this kernel. Returns whether the
+     * property is set.
+     */
     private boolean replayIfRequested() {
-        RunFile file = FailedRuns.requested();
+        RunFile file = FailedRuns.loadRequestedReplay();
         if (file == null) {
             return false;
         }
@@ -77,13 +83,14 @@ public final class KernelRuns {
         }
         List<KernelLint.Finding> impure = KernelLint.of(kernel);
         if (!impure.isEmpty()) {
-            throw new AssertionError(kernel.getSimpleName() + " is no pure kernel: its runs cannot be repeated.\n  "
+            throw new AssertionError(kernel.getSimpleName()
+                    + " is not a deterministic kernel: its runs cannot be repeated, because of these uses:\n  "
                     + String.join("\n  ", impure.stream().map(Object::toString).toList()));
         }
         forEach(outcome -> {});
         HandlerWatch.get(() -> {
             requireNoProblems(new DeterminismChecks(scenario.withSeed(firstSeed)).twin());
-            int step = Math.max(1, runs / MOST_HANDLED_TWICE);
+            int step = Math.max(1, runs / MAX_RUNS_HANDLED_TWICE);
             for (long seed = firstSeed; seed < firstSeed + runs; seed += step) {
                 requireNoProblems(new DeterminismChecks(scenario.withSeed(seed)).handlers(HANDLED_TWICE_PPM));
             }

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * }
  * }</pre>
  *
- * <p>The result depends on runs and events, never on seconds: it is the same on every machine. A run that fails is saved,
- * and the error says how to replay it. With {@code -Dregente.replay=FILE} only that run is repeated, and its trace printed.
+ * <p>The result does not depend on real time, so it is the same on every machine. A run that fails is saved, and the
+ * error says how to replay it. With {@code -Dregente.replay=FILE} only that run is repeated, and its trace is printed.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

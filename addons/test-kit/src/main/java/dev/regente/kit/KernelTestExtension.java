@@ -27,7 +27,7 @@ final class KernelTestExtension implements ParameterResolver {
     public Object resolveParameter(ParameterContext parameter, ExtensionContext test) {
         KernelTest wanted = test.getRequiredTestMethod().getAnnotation(KernelTest.class);
         if (wanted.runs() < 1) {
-            throw new ParameterResolutionException("runs is 1 or more, not " + wanted.runs());
+            throw new ParameterResolutionException("@KernelTest: runs must be at least 1, not " + wanted.runs());
         }
         try {
             return new KernelRuns(wanted, selector(test));

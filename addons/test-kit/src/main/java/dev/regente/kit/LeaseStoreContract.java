@@ -32,21 +32,24 @@ import org.junit.jupiter.api.Timeout;
  * The tests that every {@link LeaseStore} must pass. Extend this class, and run it against the real store. Each test uses a cluster with a
  * random name, and leaves its records behind.
  *
- * <p>It cannot show what the store does when its own servers fail: that an acknowledged write survives, and that no replica that is behind
- * answers.
+ * <p>These tests do not cover failures of the store's own servers. You must ensure separately that an acknowledged
+ * write survives them, and that a stale replica never answers a read.
  */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
 public abstract class LeaseStoreContract {
     private static final String ELECTION = "duty";
     private static final Duration LEASE = Duration.ofSeconds(1);
-    private static final int RIVALS = 6;
+    private static final int CONTENDERS = 6;
 
     private final String cluster = "contract-" + UUID.randomUUID().toString().substring(0, 8);
 
     /** Creates the tests. */
     protected LeaseStoreContract() {}
 
-    /** Returns the store as another process would have it. All results share their records. */
+    /**
+     * Returns a new client of the store, as another process would create it. All returned instances must see the same
+     * records.
+     */
     protected abstract LeaseStore store() throws Exception;
 
     /**
@@ -66,7 +69,7 @@ public abstract class LeaseStoreContract {
         return new LeaseRecord(before.token() + 1, holder, LeaseRecord.newIdentity(lease), before.version() + 1);
     }
 
-    private static LeaseRecord take(Session session, String election, Duration lease) throws IOException {
+    private static LeaseRecord acquire(Session session, String election, Duration lease) throws IOException {
         LeaseRecord before = session.read(election);
         LeaseRecord held = heldAfter(before, 1, lease);
         assertEquals(held, session.compareAndSet(election, before, held));
@@ -78,19 +81,24 @@ public abstract class LeaseStoreContract {
         return new Candidate(number, LeaseRecord.newIdentity(LEASE), null, 0, "safety leased, \"quoted\"", secret);
     }
 
-    private static Candidate renewed(Candidate it) {
+    private static Candidate renewed(Candidate candidate) {
         return new Candidate(
-                it.number(), it.identity(), "127.0.0.1:7101", it.heartbeats() + 1, it.settings(), it.secret());
+                candidate.number(),
+                candidate.identity(),
+                "127.0.0.1:7101",
+                candidate.heartbeats() + 1,
+                candidate.settings(),
+                candidate.secret());
     }
 
     @Test
     void newRecordHasNoHolderAndIsTheSameForAll() throws Exception {
-        List<LeaseRecord> seen = race(rival -> {
+        List<LeaseRecord> seen = race(contender -> {
             Session session = open();
             return () -> session.read(ELECTION);
         });
         assertEquals(0, seen.get(0).holder());
-        assertEquals(Collections.nCopies(RIVALS, open().read(ELECTION)), seen);
+        assertEquals(Collections.nCopies(CONTENDERS, open().read(ELECTION)), seen);
     }
 
     @Test
@@ -111,7 +119,7 @@ public abstract class LeaseStoreContract {
     @Test
     void writeThatExpectsAnyOtherValueChangesNothing() throws Exception {
         Session session = open();
-        LeaseRecord held = take(session, ELECTION, LEASE);
+        LeaseRecord held = acquire(session, ELECTION, LEASE);
         for (LeaseRecord other : List.of(
                 new LeaseRecord(held.token() + 1, 1, held.identity(), held.version()),
                 new LeaseRecord(held.token(), 1, LeaseRecord.newIdentity(LEASE), held.version()),
@@ -125,8 +133,8 @@ public abstract class LeaseStoreContract {
     @Test
     void formerHolderCannotRenew() throws Exception {
         Session former = open();
-        LeaseRecord old = take(former, ELECTION, LEASE);
-        LeaseRecord present = take(open(), ELECTION, LEASE);
+        LeaseRecord old = acquire(former, ELECTION, LEASE);
+        LeaseRecord present = acquire(open(), ELECTION, LEASE);
         LeaseRecord renewal = new LeaseRecord(old.token(), old.holder(), old.identity(), old.version() + 1);
         assertEquals(present, former.compareAndSet(ELECTION, old, renewal));
     }
@@ -134,13 +142,14 @@ public abstract class LeaseStoreContract {
     @Test
     void oneOfManyWritersWins() throws Exception {
         for (int round = 0; round < 5; round++) {
-            List<Boolean> won = race(rival -> {
+            List<Boolean> won = race(contender -> {
                 Session session = open();
                 LeaseRecord before = session.read(ELECTION);
-                LeaseRecord held = heldAfter(before, rival, LEASE);
+                LeaseRecord held = heldAfter(before, contender, LEASE);
                 return () -> session.compareAndSet(ELECTION, before, held).equals(held);
             });
-            assertEquals(1, Collections.frequency(won, true), "winners");
+            assertEquals(
+                    1, Collections.frequency(won, true), "the number of concurrent compareAndSet calls that succeeded");
             assertEquals(won.indexOf(true) + 1, open().read(ELECTION).holder());
         }
     }
@@ -152,7 +161,7 @@ public abstract class LeaseStoreContract {
         List<LeaseRecord> held = new ArrayList<>();
         for (String name : names) {
             assertEquals(0, session.read(name).holder(), name);
-            held.add(take(session, name, LEASE));
+            held.add(acquire(session, name, LEASE));
         }
         assertTrue(session.join(candidate(1)));
         for (int i = 0; i < names.size(); i++) {
@@ -168,18 +177,25 @@ public abstract class LeaseStoreContract {
         Session holder = open();
         Session earlier = open();
         earlier.read(ELECTION);
-        LeaseRecord held = take(holder, ELECTION, Duration.ofMinutes(7));
+        LeaseRecord held = acquire(holder, ELECTION, Duration.ofMinutes(7));
         assumeTrue(delete(cluster, ELECTION), "records are never deleted");
         LeaseRecord unknown = earlier.read(ELECTION);
         assertEquals(0, unknown.holder());
-        assertTrue(unknown.token() >= held.token(), "token of " + unknown);
-        assertTrue(unknown.lease().compareTo(held.lease()) >= 0, "lease of " + unknown);
+        assertTrue(
+                unknown.token() >= held.token(),
+                "a deleted record must come back with at least its old token, but was " + unknown);
+        assertTrue(
+                unknown.lease().compareTo(held.lease()) >= 0,
+                "a deleted record must come back with at least its old lease, but was " + unknown);
 
         delete(cluster, ELECTION);
         LeaseRecord renewal = new LeaseRecord(held.token(), held.holder(), held.identity(), held.version() + 1);
         LeaseRecord again = holder.compareAndSet(ELECTION, held, renewal);
         assertEquals(0, again.holder(), "a late write must not bring the record back");
-        assertNotEquals(unknown, again, "each deletion begins a new wait");
+        assertNotEquals(
+                unknown,
+                again,
+                "each deletion must produce a different record, so that waiting nodes restart their timers");
     }
 
     @Test
@@ -189,9 +205,9 @@ public abstract class LeaseStoreContract {
         Candidate two = candidate(2);
         assertTrue(session.join(ten));
         assertTrue(open().join(two));
-        assertTrue(session.join(ten), "the answer may have been lost");
+        assertTrue(session.join(ten), "repeating a join must succeed, because its reply may have been lost");
         assertFalse(session.join(candidate(2)));
-        assertFalse(session.renew(renewed(candidate(2))), "another identity");
+        assertFalse(session.renew(renewed(candidate(2))), "renew must fail for a candidate with another identity");
         assertEquals(List.of(two, ten), session.candidates());
 
         session.batch(() -> {
@@ -200,7 +216,10 @@ public abstract class LeaseStoreContract {
         });
         open().leave(ten);
         open().leave(candidate(2));
-        assertEquals(List.of(two, renewed(ten)), session.candidates(), "neither entry was the expected one");
+        assertEquals(
+                List.of(two, renewed(ten)),
+                session.candidates(),
+                "leave must not remove an entry that differs from the given one");
         open().leave(renewed(ten));
         assertFalse(session.renew(renewed(renewed(ten))));
         assertEquals(List.of(two), session.candidates());
@@ -208,12 +227,13 @@ public abstract class LeaseStoreContract {
 
     @Test
     void oneOfManyCandidatesGetsANumberAndNoneIsLost() throws Exception {
-        List<Boolean> joined = race(rival -> {
+        List<Boolean> joined = race(contender -> {
             Session session = open();
-            return () -> session.join(candidate(rival + 1)) && session.join(candidate(1));
+            return () -> session.join(candidate(contender + 1)) && session.join(candidate(1));
         });
-        assertEquals(1, Collections.frequency(joined, true), "holders of the number 1");
-        assertEquals(RIVALS + 1, open().candidates().size());
+        assertEquals(
+                1, Collections.frequency(joined, true), "the number of concurrent candidates that joined as number 1");
+        assertEquals(CONTENDERS + 1, open().candidates().size());
     }
 
     @Test
@@ -239,23 +259,23 @@ public abstract class LeaseStoreContract {
                 .build();
     }
 
-    /** Prepares the operation of a rival, whose number begins at 1. */
-    private interface Rival<T> {
+    /** Prepares the operation of one competing client. Clients are numbered from 1. */
+    private interface Contender<T> {
         Callable<T> prepare(int number) throws Exception;
     }
 
-    /** Runs the operations of all rivals at the same moment. */
-    private static <T> List<T> race(Rival<T> rival) throws Exception {
-        CyclicBarrier start = new CyclicBarrier(RIVALS);
+    /** Runs the operations of all competing clients concurrently, and returns their results. */
+    private static <T> List<T> race(Contender<T> contender) throws Exception {
+        CyclicBarrier start = new CyclicBarrier(CONTENDERS);
         List<Callable<T>> operations = new ArrayList<>();
-        for (int number = 1; number <= RIVALS; number++) {
-            Callable<T> operation = rival.prepare(number);
+        for (int number = 1; number <= CONTENDERS; number++) {
+            Callable<T> operation = contender.prepare(number);
             operations.add(() -> {
                 start.await();
                 return operation.call();
             });
         }
-        ExecutorService threads = Executors.newFixedThreadPool(RIVALS);
+        ExecutorService threads = Executors.newFixedThreadPool(CONTENDERS);
         try {
             List<T> results = new ArrayList<>();
             for (Future<T> each : threads.invokeAll(operations)) {

@@ -1,6 +1,6 @@
 package dev.regente.kit;
 
-/** Something that a run has really gone through, as opposed to a fault that was planned and hit nothing. */
+/** A situation that actually occurred in a run. A planned fault that had no effect does not count. */
 public enum Observation {
     /** A process crashed or was paused, a link was cut, or a disk was slow, failed or was replaced. */
     FAULT,

@@ -3,7 +3,10 @@ package dev.regente.kit;
 import java.util.Set;
 import net.jqwik.api.statistics.Statistics;
 
-/** What a run has gone through. A property uses it to prove that its tries reach the situations that it is about. Immutable. */
+/**
+ * The situations that occurred in a run. A property uses them to verify that its tries reach the situations that it is
+ * meant to test. Immutable.
+ */
 public final class Observations {
 
     /** The result of a try that only repeated a recorded run, and so counts for no statistics. */
@@ -33,7 +36,7 @@ public final class Observations {
      */
     public Observations cover(Observation observation, double percent) {
         if (!(percent >= 0 && percent <= 100)) {
-            throw new IllegalArgumentException("a percentage is from 0 to 100, not " + percent);
+            throw new IllegalArgumentException("the percentage must be from 0 to 100, not " + percent);
         }
         if (counts) {
             Statistics.label(observation.name()).collect(has(observation)).coverage(coverage -> coverage.check(true)

@@ -10,19 +10,25 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 
-/** The operations of the clients in one scenario. They follow from its seed, so that a recorded run need not contain them. */
+/** The client requests of one scenario. They are derived from its seed, so a recorded run need not contain them. */
 record Operations(List<Timed> all) {
 
     static final Operations NONE = new Operations(List.of());
 
     record Timed(long atNanos, Ask operation) {}
 
-    /** @param intervalNanos the mean time between two operations; 0 for none */
+    /**
+     * Generates the requests of a scenario.
+     *
+     * @param intervalNanos the mean time between two operations; 0 for none
+     */
     record Source(long intervalNanos, Function<Random, Ask> next) {
 
         static final Source NONE = new Source(0, random -> null);
 
-        /** Draws the operations of a scenario. Those of a shorter scenario with the same seed are the first of them. */
+        /**
+         * Generates the operations of a scenario. A shorter scenario with the same seed gets a prefix of the same list.
+         */
         Operations draw(Scenario scenario) {
             List<Timed> all = new ArrayList<>();
             Random random = new Random(scenario.seed());
@@ -33,7 +39,10 @@ record Operations(List<Timed> all) {
         }
     }
 
-    /** Schedules each operation with a choice of its node. The choice zero leaves it out, so that the shrinker can remove it. */
+    /**
+     * Schedules each operation, with a recorded random choice of its node. Choice 0 skips the operation, which lets the
+     * shrinker remove it.
+     */
     void schedule(Simulation simulation, SystemRun election) {
         List<NodeId> nodes = simulation.nodes();
         for (Timed each : all) {

@@ -8,10 +8,13 @@ import java.util.Arrays;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 
-/** One direction of a connection: a thread that reads, a bounded queue, and a thread that writes after the delay. */
+/**
+ * Forwards one direction of a proxied connection. One thread reads into a bounded queue, and another writes each chunk
+ * after its delay.
+ */
 final class Pipe {
     private static final int CHUNK = 8 * 1024;
-    private static final int MOST_WAITING = 64;
+    private static final int MAX_QUEUED = 64;
 
     /** Bytes that have arrived: an empty array at the end of the stream, null for a broken connection. */
     private static final class Piece {
@@ -28,7 +31,7 @@ final class Pipe {
     private final Socket from;
     private final Socket to;
     private final Runnable onReset;
-    private final BlockingQueue<Piece> waiting = new ArrayBlockingQueue<>(MOST_WAITING);
+    private final BlockingQueue<Piece> waiting = new ArrayBlockingQueue<>(MAX_QUEUED);
     private volatile boolean lost;
 
     Pipe(Direction direction, Socket from, Socket to, Runnable onReset) {
@@ -101,17 +104,17 @@ final class Pipe {
         OutputStream out = to.getOutputStream();
         int at = 0;
         while (at < bytes.length) {
-            Direction.Verdict verdict = direction.decide(this, bytes.length - at);
-            if (verdict.fate() == Direction.Fate.LOSE) {
+            Direction.Decision decision = direction.decide(this, bytes.length - at);
+            if (decision.action() == Direction.Action.DROP) {
                 return true;
             }
-            out.write(bytes, at, verdict.bytes());
-            at += verdict.bytes();
-            if (verdict.fate() == Direction.Fate.RESET) {
+            out.write(bytes, at, decision.bytes());
+            at += decision.bytes();
+            if (decision.action() == Direction.Action.RESET) {
                 reset();
                 return false;
             }
-            if (!direction.awaitTurn(System.nanoTime() + verdict.pauseNanos(), false)) {
+            if (!direction.awaitTurn(System.nanoTime() + decision.pauseNanos(), false)) {
                 return false;
             }
         }

@@ -42,7 +42,7 @@ public final class ProcessCluster implements AutoCloseable {
     private static final int LAST_LINES = 5;
 
     /** The pause between two reads of output. Fewer reads leave more processor time to the servers under test. */
-    private static final long GROUP_NANOS = 30_000_000;
+    private static final long READ_PAUSE_NANOS = 30_000_000;
 
     private static final long READ_MILLIS = 1_000;
     private static final long LONGEST_STOP_NANOS = 10_000_000_000L;
@@ -92,7 +92,10 @@ public final class ProcessCluster implements AutoCloseable {
         return words;
     }
 
-    /** Ends this process, a node, as soon as the process that started it has ended for any reason. */
+    /**
+     * Makes the calling process exit as soon as its parent process has exited for any reason. Call it in a node's main
+     * method.
+     */
     public static void endWithParent() {
         Thread watch = new Thread(
                 () -> {
@@ -138,10 +141,10 @@ public final class ProcessCluster implements AutoCloseable {
      */
     public synchronized void start(int id) throws IOException {
         if (closed) {
-            throw new IOException("the cluster is closed");
+            throw new IOException("cannot start node " + id + ", because the cluster is closed");
         }
         if (runs(id)) {
-            throw new IllegalStateException("node " + id + " is running");
+            throw new IllegalStateException("cannot start node " + id + ", because it is already running");
         }
         Process process =
                 new ProcessBuilder(command.apply(id)).redirectErrorStream(true).start();
@@ -160,7 +163,7 @@ public final class ProcessCluster implements AutoCloseable {
                 log.newLine();
                 if (!lines.ready()) {
                     log.flush();
-                    LockSupport.parkNanos(GROUP_NANOS);
+                    LockSupport.parkNanos(READ_PAUSE_NANOS);
                 }
                 listener.accept(id, line);
             }
@@ -218,12 +221,12 @@ public final class ProcessCluster implements AutoCloseable {
         // on a busy machine its threads go on for a moment
         Path threads = Path.of("/proc", Long.toString(process(id).pid()), "task");
         long end = System.nanoTime() + LONGEST_STOP_NANOS;
-        while (Files.isDirectory(threads) && anyRuns(threads) && System.nanoTime() < end) {
+        while (Files.isDirectory(threads) && anyThreadRunning(threads) && System.nanoTime() < end) {
             LockSupport.parkNanos(100_000);
         }
     }
 
-    private static boolean anyRuns(Path threads) throws IOException {
+    private static boolean anyThreadRunning(Path threads) throws IOException {
         try (Stream<Path> each = Files.list(threads)) {
             return each.map(thread -> thread.resolve("stat")).anyMatch(stat -> {
                 try {
@@ -252,7 +255,7 @@ public final class ProcessCluster implements AutoCloseable {
         int status =
                 new ProcessBuilder("kill", signal, pid).start().onExit().join().exitValue();
         if (status != 0) {
-            throw new IOException("kill " + signal + " " + pid + " ended with status " + status);
+            throw new IOException("kill " + signal + " " + pid + " failed with exit status " + status);
         }
     }
 
@@ -277,11 +280,11 @@ public final class ProcessCluster implements AutoCloseable {
             List<String> all = Files.exists(log(id)) ? Files.readAllLines(log(id)) : List.of();
             return String.join("\n", all.subList(Math.max(0, all.size() - LAST_LINES), all.size()));
         } catch (IOException e) {
-            return "its log cannot be read: " + e.getMessage();
+            return "cannot read the log of node " + id + ": " + e.getMessage();
         }
     }
 
-    /** Kills also what the nodes have started: a script may run the node as its child. */
+    /** Kills the nodes and their descendants, because a script may run the server as its child. */
     private void killAll() {
         nodes.keySet().forEach(id -> {
             List<ProcessHandle> started = process(id).descendants().toList();

@@ -28,7 +28,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Runs the library's election with its checks on every node, and a kernel of your own with it. */
+/**
+ * The simulated system behind {@link SimulatedCluster}. Each node runs the library's election, with its checks,
+ * together with the user's kernel.
+ */
 record ServerSystem(
         BiFunction<NodeId, List<NodeId>, ? extends Kernel<?>> server,
         Function<ElectionEvent, List<Ask>> fromElection,
@@ -52,11 +55,12 @@ record ServerSystem(
     @Override
     public SystemRun open(Scenario scenario) {
         SystemRun election = new ElectionSystem().open(scenario);
-        Program program = new Wired(
+        Program program = new CombinedProgram(
                 asksFirst ? ((ElectionProgram) election.program()).withDraining() : election.program(),
                 scenario.cluster().ids());
         List<Checker> checkers = new ArrayList<>(election.checkers());
-        // keeps what the library promises its users: one holder for each token, an agreed leader in the end
+        // Keep only the checks of the library's public guarantees: one holder per token, and eventual agreement on a
+        // leader.
         checkers.removeIf(checker -> !(checker instanceof ElectionChecks));
         checks.forEach(check -> checkers.add(check.get()));
         return new SystemRun() {
@@ -77,7 +81,10 @@ record ServerSystem(
                 operations.schedule(simulation, election);
             }
 
-            /** A cluster that has grown from one voter promises less once that voter loses its disk. */
+            /**
+             * Passes on the election's weaker guarantees if members change: a cluster that grew from one voter depends
+             * on that voter's disk.
+             */
             @Override
             public Optional<Map<String, Set<Assumption>>> claims() {
                 return scenario.changesMembers() ? election.claims() : Optional.empty();
@@ -116,11 +123,11 @@ record ServerSystem(
     }
 
     /** Runs both kernels on each node, connected like an election and its attachment in production. */
-    private final class Wired implements Program {
+    private final class CombinedProgram implements Program {
         private final Program election;
         private final List<NodeId> nodes;
 
-        Wired(Program election, List<NodeId> nodes) {
+        CombinedProgram(Program election, List<NodeId> nodes) {
             this.election = election;
             this.nodes = nodes;
         }

@@ -38,7 +38,7 @@ import java.util.stream.LongStream;
  * <p>Not thread-safe. A run takes milliseconds, because its time is virtual.
  */
 public final class SimulatedCluster {
-    private static final long CALM = Duration.ofSeconds(15).toNanos();
+    private static final long RECOVERY_NANOS = Duration.ofSeconds(15).toNanos();
 
     private final int nodes;
     private final Optional<FaultScenario> generated;
@@ -91,8 +91,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Lets a node of higher rank that was away request the leadership again, as {@link
-     * dev.regente.election.Preemption#afterStable}. By default the leadership stays where it is.
+     * Lets a higher-priority node take leadership back after it has returned, like
+     * {@link dev.regente.election.Preemption#afterStable}. By default the current leader stays.
      */
     public SimulatedCluster afterStable(Duration stable) {
         requireNotGenerated("afterStable", "FaultScenarios.set with the key cluster.preemption");
@@ -141,7 +141,10 @@ public final class SimulatedCluster {
         return this;
     }
 
-    /** Adds a condition on all notices of this type that any server has published in the run, oldest first. It is tested after each. */
+    /**
+     * Adds an invariant over the notices of this type that all servers have published so far, oldest first. It is
+     * checked after each such notice.
+     */
     public <N extends Notice> SimulatedCluster invariant(String name, Class<N> type, Predicate<List<N>> holds) {
         invariants.add(name);
         return check(() -> {
@@ -194,8 +197,8 @@ public final class SimulatedCluster {
     }
 
     /**
-     * Runs the generated scenario, and returns what the run has gone through. Warns on standard error if there is an {@link #invariant}
-     * but your kernel published no notice.
+     * Runs the generated scenario, and returns the situations that occurred in it. Warns on standard error if there is
+     * an {@link #invariant} but your kernel published no notice.
      *
      * @throws AssertionError as {@link #runs} does
      */
@@ -214,7 +217,7 @@ public final class SimulatedCluster {
 
     private ServerSystem system(Operations operations) {
         if (server == null) {
-            throw new IllegalStateException("say what runs: server(MyKernel::new)");
+            throw new IllegalStateException("no server is set: call server(MyKernel::new) before running the cluster");
         }
         return new ServerSystem(
                 server,
@@ -229,7 +232,7 @@ public final class SimulatedCluster {
 
     private void runSeeds(LongStream seeds, LongFunction<String> place) {
         ServerSystem system = system(Operations.NONE);
-        RunFile recorded = FailedRuns.requested();
+        RunFile recorded = FailedRuns.loadRequestedReplay();
         if (recorded != null) {
             if (recorded.scenario().system().equals(system.name())) {
                 FailedRuns.replayOnce(new ScenarioRun(system, recorded.scenario()), recorded);
@@ -242,7 +245,7 @@ public final class SimulatedCluster {
         }
         Scenario base = Scenario.of("simulated-cluster", system.name()).with(cluster);
         seeds.forEach(seed -> {
-            Scenario drawn = FaultSchedules.draw(base.withSeed(seed), faults, CALM, Choices.seeded(seed));
+            Scenario drawn = FaultSchedules.draw(base.withSeed(seed), faults, RECOVERY_NANOS, Choices.seeded(seed));
             ScenarioRun run = new ScenarioRun(system, drawn);
             ScenarioRun.Outcome outcome = HandlerWatch.get(run::run);
             if (!outcome.held()) {

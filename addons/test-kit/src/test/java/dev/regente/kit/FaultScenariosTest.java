@@ -33,7 +33,7 @@ class FaultScenariosTest {
         for (long seed = 1; seed <= 12; seed++) {
             FaultScenario scenario = scenarios.draw(seed);
             FaultScenario.Result aimed = scenario.run(ELECTION);
-            Scenario written = scenario.written(ELECTION, aimed);
+            Scenario written = scenario.withExplicitFaults(ELECTION, aimed);
 
             ScenarioRun.Outcome again = new ScenarioRun(written).run();
 

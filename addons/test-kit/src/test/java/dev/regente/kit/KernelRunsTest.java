@@ -240,7 +240,7 @@ class KernelRunsTest {
     void impureKernelIsRejectedWithReason() throws IOException {
         KernelRuns runs = runs("hasty");
         assertThatThrownBy(runs::check)
-                .hasMessageContaining("Hasty is no pure kernel")
+                .hasMessageContaining("Hasty is not a deterministic kernel")
                 .hasMessageContaining("System.currentTimeMillis; use host.now(), or a timer");
     }
 

@@ -110,6 +110,6 @@ class TicketServerTest {
 
     @Test
     void clusterWithoutServerIsRejected() {
-        assertThatThrownBy(() -> SimulatedCluster.of(3).runs(1)).hasMessageContaining("say what runs");
+        assertThatThrownBy(() -> SimulatedCluster.of(3).runs(1)).hasMessageContaining("no server is set");
     }
 }

@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Decides when a fault happens, and to which node, by watching the run. Faults come in incidents: the first one mostly hits the leader,
- * and each further one waits for a moment of the recovery at which bugs are likely. Times drawn blindly seldom meet such a moment,
- * which lasts about a millisecond.
+ * Injects faults at critical moments, by watching the run. Faults come in bursts called incidents: the first fault
+ * usually hits the leader, and each further one waits for a step of the recovery at which bugs are likely. Uniformly
+ * random times would rarely hit such a step, which lasts about a millisecond.
  */
-final class FaultAim implements Checker {
+final class FaultInjector implements Checker {
 
     private static final long MICRO = 1_000;
     private static final long MS = 1_000_000;
@@ -29,11 +29,13 @@ final class FaultAim implements Checker {
             EnumSet.of(FaultKind.CRASH, FaultKind.LOST_DISK, FaultKind.RESTORED_DISK);
 
     /**
-     * @param kinds the kinds of fault that are aimed
-     * @param busyNanos the moment by which all faults have ended
-     * @param endsInLastingCut whether the incidents end early, and one cut lasts for the rest of that time
+     * The settings of the fault injection for one scenario.
+     *
+     * @param kinds the kinds of fault to inject
+     * @param faultsEndNanos the moment by which all faults have ended
+     * @param endsInLastingCut whether the incidents stop early, and one network cut lasts until {@code faultsEndNanos}
      */
-    record Plan(List<FaultKind> kinds, long busyNanos, boolean endsInLastingCut) {}
+    record Plan(List<FaultKind> kinds, long faultsEndNanos, boolean endsInLastingCut) {}
 
     /** A moment that a fault waits for. The fault hits the node on which it happens. */
     private enum Moment {
@@ -54,7 +56,7 @@ final class FaultAim implements Checker {
     private final LiveFaults run;
     private final Simulation simulation;
     private final Choices.Stream draw;
-    private final FaultShapes shapes;
+    private final FaultGenerator shapes;
     private final long failoverNanos;
     private final long incidentsUntilNanos;
     private final long longestGapNanos;
@@ -66,15 +68,15 @@ final class FaultAim implements Checker {
     private int skips;
     private int faultsLeft;
 
-    FaultAim(Plan plan, Scenario scenario, LiveFaults run) {
+    FaultInjector(Plan plan, Scenario scenario, LiveFaults run) {
         this.plan = plan;
         this.run = run;
         this.simulation = run.simulation();
         this.draw = Choices.unrecorded(scenario.seed()).stream("aim");
-        this.shapes = new FaultShapes(scenario, draw);
+        this.shapes = new FaultGenerator(scenario, draw);
         this.failoverNanos =
                 scenario.cluster().timeoutNanos() + scenario.cluster().leaseNanos();
-        this.incidentsUntilNanos = plan.endsInLastingCut() ? plan.busyNanos() / 4 : plan.busyNanos();
+        this.incidentsUntilNanos = plan.endsInLastingCut() ? plan.faultsEndNanos() / 4 : plan.faultsEndNanos();
         this.longestGapNanos = Math.min(incidentsUntilNanos / 2, failoverNanos * (1L << draw.choose(4)) / 2);
     }
 
@@ -97,8 +99,8 @@ final class FaultAim implements Checker {
         }
         if (plan.endsInLastingCut()) {
             simulation.at(
-                    incidentsUntilNanos + Math.min(failoverNanos, plan.busyNanos() / 10),
-                    s -> add(shapes.lastingCut(plan.kinds(), leaderOrAny(), soon(0), plan.busyNanos())));
+                    incidentsUntilNanos + Math.min(failoverNanos, plan.faultsEndNanos() / 10),
+                    s -> add(shapes.lastingCut(plan.kinds(), leaderOrAny(), timeAfter(0), plan.faultsEndNanos())));
         }
     }
 
@@ -109,16 +111,16 @@ final class FaultAim implements Checker {
 
     private void beginIncident() {
         faultsLeft = 1 + draw.choose(4);
-        strike(draw.choose(3) == 0 ? shapes.anyNode() : leaderOrAny(), 0);
+        injectFault(draw.choose(3) == 0 ? shapes.anyNode() : leaderOrAny(), 0);
     }
 
     private NodeId leaderOrAny() {
         return run.leader().get().orElseGet(shapes::anyNode);
     }
 
-    private void strike(NodeId node, long delayNanos) {
+    private void injectFault(NodeId node, long delayNanos) {
         awaited = List.of();
-        long at = soon(delayNanos);
+        long at = timeAfter(delayNanos);
         if (at + 2 * MS >= incidentsUntilNanos) {
             return;
         }
@@ -126,7 +128,7 @@ final class FaultAim implements Checker {
         long end = incidentsUntilNanos - MS;
         add(shapes.draw(kind, node, at, end));
         if (plan.kinds().contains(FaultKind.PARTITION) && RESTARTS.contains(kind) && draw.choose(2) == 0) {
-            // the node comes back among nodes that do not hear the leader, and may have forgotten what it promised
+            // The node restarts among nodes that cannot reach the leader, and may have forgotten its vote.
             add(shapes.regroup(leaderOrAny(), at, end));
         }
         if (--faultsLeft > 0) {
@@ -140,7 +142,10 @@ final class FaultAim implements Checker {
         simulation.at(simulation.now() + draw.between(0, longestGapNanos), s -> beginIncident());
     }
 
-    /** Waits for one of two kinds of moment, because a system may lack one kind; gives up after a failover. */
+    /**
+     * Waits for either of two random kinds of moment, because a system may never produce one of them. Gives up after
+     * the duration of a failover.
+     */
     private void awaitMoment() {
         Moment[] all = Moment.values();
         awaited = List.of(all[draw.choose(all.length)], all[draw.choose(all.length)]);
@@ -155,29 +160,35 @@ final class FaultAim implements Checker {
     }
 
     @Override
-    public void after(Occurrence o, World world) {
-        if (o.part() != null && awaited.stream().anyMatch(moment -> isAt(moment, o)) && skips-- == 0) {
+    public void after(Occurrence occurrence, World world) {
+        if (occurrence.part() != null
+                && awaited.stream().anyMatch(moment -> isAt(moment, occurrence))
+                && skips-- == 0) {
             long delay = draw.choose(2) * draw.between(0, MS * (1L << draw.choose(6)));
-            strike(draw.choose(4) == 0 ? shapes.anyNode() : o.node(), delay);
+            injectFault(draw.choose(4) == 0 ? shapes.anyNode() : occurrence.node(), delay);
         }
     }
 
-    private boolean isAt(Moment moment, Occurrence o) {
+    private boolean isAt(Moment moment, Occurrence occurrence) {
         return switch (moment) {
-            case ELECTION -> !o.sent().isEmpty() && run.leader().get().isEmpty();
-            case WRITE -> !o.written().isEmpty();
-            case WRITTEN -> o.kind() == Occurrence.Kind.DURABLE;
-            case ELECTED -> o.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
+            case ELECTION -> !occurrence.sent().isEmpty() && run.leader().get().isEmpty();
+            case WRITE -> !occurrence.written().isEmpty();
+            case WRITTEN -> occurrence.kind() == Occurrence.Kind.DURABLE;
+            case ELECTED -> occurrence.notices().stream().anyMatch(ElectionNotice.Elected.class::isInstance);
             case LEASE_END ->
-                o.notices().stream()
+                occurrence.notices().stream()
                         .anyMatch(notice ->
                                 notice instanceof ElectionNotice.AtRisk || notice instanceof ElectionNotice.Revoked);
-            case RESULT -> !o.part().equals(LeaderView.PART) && !o.notices().isEmpty();
+            case RESULT ->
+                !occurrence.part().equals(LeaderView.PART)
+                        && !occurrence.notices().isEmpty();
         };
     }
 
-    /** Returns a whole microsecond after this delay, which is easier to read in a counterexample. */
-    private long soon(long delayNanos) {
+    /**
+     * Returns the time after this delay, rounded up to a whole microsecond so that counterexamples are easier to read.
+     */
+    private long timeAfter(long delayNanos) {
         return ((simulation.now() + delayNanos) / MICRO + 1) * MICRO;
     }
 

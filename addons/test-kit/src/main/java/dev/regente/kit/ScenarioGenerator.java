@@ -17,8 +17,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** Draws what a scenario has before it runs: its kinds of fault, the times of its election, and its network, clocks and disks. */
-final class ScenarioDraw {
+/**
+ * Generates the parts of a scenario that are fixed before it runs: the kinds of fault, the election's timeouts, and the
+ * behaviour of the network, clocks and disks.
+ */
+final class ScenarioGenerator {
 
     private static final long MS = 1_000_000;
     private static final long SECOND = 1_000 * MS;
@@ -30,7 +33,10 @@ final class ScenarioDraw {
     private static final Set<FaultKind> CONDITIONS =
             EnumSet.of(FaultKind.UNRELIABLE_NETWORK, FaultKind.CLOCK_DRIFT, FaultKind.LEADERSHIP_TRANSFER);
 
-    /** After such a fault the simulator checks less, or the cluster is never at rest. */
+    /**
+     * Faults that are left out of liveness tests, because they disable some of the simulator's checks or keep the
+     * cluster from settling.
+     */
     private static final Set<FaultKind> HIDE_LIVENESS = EnumSet.of(
             FaultKind.SLOW_LINK,
             FaultKind.LEADERSHIP_TRANSFER,
@@ -39,14 +45,14 @@ final class ScenarioDraw {
             FaultKind.MEMBER_CHANGE);
 
     private final long seed;
-    private final long busyNanos;
+    private final long faultsEndNanos;
     private final Choices.Stream draw;
     private final Set<FaultKind> kinds = EnumSet.noneOf(FaultKind.class);
     private final boolean endsInLastingCut;
 
-    ScenarioDraw(long seed, Set<FaultKind> allowed, long busyNanos) {
+    ScenarioGenerator(long seed, Set<FaultKind> allowed, long faultsEndNanos) {
         this.seed = seed;
-        this.busyNanos = busyNanos;
+        this.faultsEndNanos = faultsEndNanos;
         this.draw = Choices.unrecorded(seed).stream("scenario");
         List<FaultKind> cuts = allowed.stream()
                 .filter(kind -> kind == FaultKind.PARTITION || kind == FaultKind.ONE_WAY_CUT)
@@ -62,12 +68,13 @@ final class ScenarioDraw {
             kinds.addAll(cuts);
         }
         if (CONDITIONS.containsAll(kinds)) {
-            List<FaultKind> aimed =
+            List<FaultKind> injected =
                     allowed.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
-            kinds.addAll(aimed.isEmpty() ? allowed : List.of(oneOf(aimed)));
+            kinds.addAll(injected.isEmpty() ? allowed : List.of(oneOf(injected)));
         }
     }
 
+    /** Returns in how many of six scenarios, on average, this kind of fault occurs. */
     private static int sixthsOfScenarios(FaultKind kind) {
         return switch (kind) {
             case CRASH, PARTITION -> 5;
@@ -106,19 +113,22 @@ final class ScenarioDraw {
         }
         boolean hasFixedEnd =
                 settings.stream().anyMatch(setting -> setting.key().equals("until"));
-        if (hasFixedEnd && scenario.untilNanos() <= busyNanos) {
-            throw new IllegalArgumentException("until ends the run at " + Units.duration(scenario.untilNanos())
-                    + ", before the faults end at " + Units.duration(busyNanos) + "; shorten them with lasting");
+        if (hasFixedEnd && scenario.untilNanos() <= faultsEndNanos) {
+            throw new IllegalArgumentException("the setting until ends the run at "
+                    + Units.duration(scenario.untilNanos()) + ", before the faults end at "
+                    + Units.duration(faultsEndNanos) + "; raise until, or shorten the faults with lasting(...)");
         }
         Scenario whole = scenario.withFaults(fixedFaults(scenario))
-                .until(hasFixedEnd ? scenario.untilNanos() : busyNanos + calmNanos(scenario));
-        List<FaultKind> aimed =
+                .until(hasFixedEnd ? scenario.untilNanos() : faultsEndNanos + recoveryNanos(scenario));
+        List<FaultKind> injected =
                 kinds.stream().filter(kind -> !CONDITIONS.contains(kind)).toList();
-        return new FaultScenario(whole, new FaultAim.Plan(aimed, busyNanos, endsInLastingCut), operations);
+        return new FaultScenario(whole, new FaultInjector.Plan(injected, faultsEndNanos, endsInLastingCut), operations);
     }
 
-    /** Returns the time that the cluster gets to recover, and that the expectations need. */
-    private static long calmNanos(Scenario scenario) {
+    /**
+     * Returns the fault-free time at the end of the run, in which the cluster must recover and meet the expectations.
+     */
+    private static long recoveryNanos(Scenario scenario) {
         long expected = scenario.expect().at(scenario.cluster().safety()).eventually().stream()
                 .mapToLong(each -> each.withinNanos())
                 .max()
@@ -133,13 +143,14 @@ final class ScenarioDraw {
             int voters = draw.choose(4) == 0 ? 1 : (int) draw.between(nodes / 2 + 1, nodes);
             faults.add(new Fault.Members(0, scenario.cluster().ids().subList(0, voters)));
         }
-        faults.add(new Fault.Heal(busyNanos));
-        faults.add(new Fault.Restart(busyNanos, Target.Then.ALL));
+        faults.add(new Fault.Heal(faultsEndNanos));
+        faults.add(new Fault.Restart(faultsEndNanos, Target.Then.ALL));
         return faults;
     }
 
     private Scenario.Cluster cluster(int nodes, String algorithm, String safety) {
-        // a cut tests liveness only if it outlasts the bound of L1, which short times keep short
+        // A cut tests liveness only if it outlasts the time in which a leader must be elected (guarantee L1). Short
+        // timeouts keep that time short.
         long timeout = 100 * MS * draw.between(2, endsInLastingCut ? 3 : 5);
         long lease = 500 * MS + (endsInLastingCut ? 0 : 100 * MS * draw.choose(2) * draw.between(1, 20));
         Scenario.Cluster cluster = Scenario.Cluster.DEFAULT

@@ -9,8 +9,11 @@ import dev.regente.sim.scenario.Target;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Draws the details of a fault whose moment and node are known: its links, its groups and its duration. */
-final class FaultShapes {
+/**
+ * Generates the random details of a fault whose time and target node are already chosen: the affected links, the
+ * partition groups and the duration.
+ */
+final class FaultGenerator {
 
     private static final long MS = 1_000_000;
 
@@ -19,13 +22,13 @@ final class FaultShapes {
     private final Choices.Stream draw;
 
     /** The only node whose disk is lost or restored, so that a majority keeps its records. */
-    private final NodeId forgetful;
+    private final NodeId diskLossNode;
 
-    FaultShapes(Scenario scenario, Choices.Stream draw) {
+    FaultGenerator(Scenario scenario, Choices.Stream draw) {
         this.cluster = scenario.cluster();
         this.nodes = cluster.ids();
         this.draw = draw;
-        this.forgetful =
+        this.diskLossNode =
                 scenario.firstVoters().get(draw.choose(scenario.firstVoters().size()));
     }
 
@@ -33,39 +36,44 @@ final class FaultShapes {
         return nodes.get(draw.choose(nodes.size()));
     }
 
-    /** Draws a fault of this kind around the node, which has ended by {@code endNanos}. */
+    /** Generates a fault of this kind that involves the node and ends by {@code endNanos}. */
     List<Fault> draw(FaultKind kind, NodeId node, long at, long endNanos) {
-        long lasting = Math.min(endNanos - at, duration());
+        long lasting = Math.min(endNanos - at, randomDuration());
         long downtime = draw.choose(2) == 0 ? Math.min(lasting, millis(MS, 60 * MS)) : lasting;
         Target target = Target.of(node);
         return switch (kind) {
             case CRASH ->
-                List.of(new Fault.Crash(at, draw.choose(12) == 0 ? Target.Then.ALL : target, coin(), downtime));
+                List.of(new Fault.Crash(
+                        at, draw.choose(12) == 0 ? Target.Then.ALL : target, randomBoolean(), downtime));
             case PAUSE -> List.of(new Fault.Pause(at, target, lasting));
             case PARTITION -> partition(node, at, lasting);
-            case ONE_WAY_CUT -> List.of(new Fault.Cut(at, oneWay(node), lasting, coin()));
+            case ONE_WAY_CUT -> List.of(new Fault.Cut(at, randomOneWayLink(node), lasting, randomBoolean()));
             case SLOW_LINK ->
                 List.of(
-                        coin()
-                                ? new Fault.Clog(at, oneWay(node), lasting)
-                                : new Fault.SlowLink(at, oneWay(node), millis(MS, cluster.leaseNanos()), lasting));
+                        randomBoolean()
+                                ? new Fault.Clog(at, randomOneWayLink(node), lasting)
+                                : new Fault.SlowLink(
+                                        at, randomOneWayLink(node), millis(MS, cluster.leaseNanos()), lasting));
             case SLOW_DISK -> List.of(new Fault.SlowDisk(at, target, millis(MS, cluster.timeoutNanos()), lasting));
             case FAILING_DISK ->
                 List.of(new Fault.FailDisk(at, target), new Fault.Crash(at + lasting - MS / 2, target, true, MS / 2));
             case LOST_DISK ->
                 List.of(
-                        new Fault.Crash(at, Target.of(forgetful), coin(), downtime),
-                        new Fault.Wipe(at, Target.of(forgetful)));
+                        new Fault.Crash(at, Target.of(diskLossNode), randomBoolean(), downtime),
+                        new Fault.Wipe(at, Target.of(diskLossNode)));
             case RESTORED_DISK ->
-                List.of(new Fault.Restore(at, Target.of(forgetful), millis(MS, Math.max(MS, at)), false));
-            case MEMBER_CHANGE -> List.of(new Fault.Members(at, someNodes((int) draw.between(2, nodes.size()))));
+                List.of(new Fault.Restore(at, Target.of(diskLossNode), millis(MS, Math.max(MS, at)), false));
+            case MEMBER_CHANGE -> List.of(new Fault.Members(at, randomNodes((int) draw.between(2, nodes.size()))));
             case UNRELIABLE_NETWORK, CLOCK_DRIFT, LEADERSHIP_TRANSFER ->
-                throw new IllegalArgumentException(kind + " is a condition of a whole run");
+                throw new IllegalArgumentException(
+                        kind + " applies to a whole run, and cannot be injected as a single fault");
         };
     }
 
-    /** Draws a time that nobody notices, one that ends about when the timeout or the lease does, or one that outlasts a failover. */
-    private long duration() {
+    /**
+     * Draws a duration that is shorter than the timeout, close to the timeout or the lease, or longer than a failover.
+     */
+    private long randomDuration() {
         long timeout = cluster.timeoutNanos();
         long lease = cluster.leaseNanos();
         return switch (draw.choose(6)) {
@@ -81,8 +89,9 @@ final class FaultShapes {
             return List.of();
         }
         return switch (draw.choose(6)) {
-            case 0 -> List.of(new Fault.Cut(at, new LinkPattern(node, peerOf(node), true), lasting, coin()));
-            // the groups change at once, so that a node carries what it knows, or has forgotten, to the other side
+            case 0 ->
+                List.of(new Fault.Cut(at, new LinkPattern(node, randomPeer(node), true), lasting, randomBoolean()));
+            // Switch groups without a pause, so that a node carries its state, or its data loss, to the other side.
             case 1, 2 -> regroup(node, at, at + lasting);
             default -> List.of(split(node, at, lasting));
         };
@@ -92,7 +101,7 @@ final class FaultShapes {
     List<Fault> regroup(NodeId node, long at, long endNanos) {
         return nodes.size() < 2
                 ? List.of()
-                : List.of(new Fault.Heal(at), split(node, at, Math.min(endNanos - at, duration())));
+                : List.of(new Fault.Heal(at), split(node, at, Math.min(endNanos - at, randomDuration())));
     }
 
     /** Puts the node into a group with at most half of the nodes. Sometimes another node keeps its links with both groups. */
@@ -106,21 +115,22 @@ final class FaultShapes {
         if (others.size() > 1 && draw.choose(6) == 0) {
             others.remove(draw.choose(others.size()));
         }
-        return new Fault.Partition(at, List.of(group.stream().sorted().toList(), others), at + lasting, coin());
+        return new Fault.Partition(
+                at, List.of(group.stream().sorted().toList(), others), at + lasting, randomBoolean());
     }
 
-    private LinkPattern oneWay(NodeId node) {
-        NodeId peer = coin() ? null : peerOf(node);
-        return coin() ? new LinkPattern(node, peer, false) : new LinkPattern(peer, node, false);
+    private LinkPattern randomOneWayLink(NodeId node) {
+        NodeId peer = randomBoolean() ? null : randomPeer(node);
+        return randomBoolean() ? new LinkPattern(node, peer, false) : new LinkPattern(peer, node, false);
     }
 
     /** Returns another node; null, which stands for any, if there is none. */
-    private NodeId peerOf(NodeId node) {
+    private NodeId randomPeer(NodeId node) {
         List<NodeId> others = nodes.stream().filter(each -> !each.equals(node)).toList();
         return others.isEmpty() ? null : others.get(draw.choose(others.size()));
     }
 
-    private List<NodeId> someNodes(int count) {
+    private List<NodeId> randomNodes(int count) {
         List<NodeId> some = new ArrayList<>(nodes);
         while (some.size() > count) {
             some.remove(draw.choose(some.size()));
@@ -132,17 +142,19 @@ final class FaultShapes {
     List<Fault> lastingCut(List<FaultKind> kinds, NodeId leader, long at, long endNanos) {
         long lasting = endNanos - at;
         if (!kinds.contains(FaultKind.PARTITION) || (kinds.contains(FaultKind.ONE_WAY_CUT) && draw.choose(3) == 0)) {
-            return List.of(new Fault.Cut(at, oneWay(leader), lasting, coin()));
+            return List.of(new Fault.Cut(at, randomOneWayLink(leader), lasting, randomBoolean()));
         }
         if (nodes.size() < 2) {
             return List.of();
         }
-        return coin() ? List.of(split(coin() ? leader : anyNode(), at, lasting)) : star(at, lasting);
+        return randomBoolean()
+                ? List.of(split(randomBoolean() ? leader : anyNode(), at, lasting))
+                : cutAllExceptStar(at, lasting);
     }
 
     /** Leaves only the links between one node and the rest of a bare majority. */
-    private List<Fault> star(long at, long lasting) {
-        List<NodeId> majority = someNodes(nodes.size() / 2 + 1);
+    private List<Fault> cutAllExceptStar(long at, long lasting) {
+        List<NodeId> majority = randomNodes(nodes.size() / 2 + 1);
         NodeId hub = majority.get(draw.choose(majority.size()));
         List<Fault> cuts = new ArrayList<>();
         for (NodeId one : nodes) {
@@ -161,7 +173,7 @@ final class FaultShapes {
         return MS * draw.between(Math.max(1, leastNanos / MS), Math.max(1, mostNanos / MS));
     }
 
-    private boolean coin() {
+    private boolean randomBoolean() {
         return draw.choose(2) == 0;
     }
 }

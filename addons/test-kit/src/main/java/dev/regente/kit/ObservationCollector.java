@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /** Collects the {@link Observation}s of one run from its events. */
-final class Observer implements Checker {
+final class ObservationCollector implements Checker {
 
     private final long timeoutNanos;
     private final Set<Observation> seen = EnumSet.noneOf(Observation.class);
@@ -28,7 +28,7 @@ final class Observer implements Checker {
 
     private Optional<NodeId> firstLeader = Optional.empty();
 
-    Observer(long timeoutNanos) {
+    ObservationCollector(long timeoutNanos) {
         this.timeoutNanos = timeoutNanos;
     }
 
@@ -42,50 +42,52 @@ final class Observer implements Checker {
     }
 
     @Override
-    public void after(Occurrence o, World world) {
-        switch (o.kind()) {
-            case CRASHED -> crashed(o.node());
-            case PAUSED -> faultBegins();
+    public void after(Occurrence occurrence, World world) {
+        switch (occurrence.kind()) {
+            case CRASHED -> recordCrash(occurrence.node());
+            case PAUSED -> recordFault();
             case DISK -> seen.add(Observation.FAULT);
-            case NETWORK -> linksChanged(world);
-            case DURABLE, PERSIST_FAILED -> unfinishedWrites.merge(o.node(), -1, Integer::sum);
+            case NETWORK -> recordLinkChanges(world);
+            case DURABLE, PERSIST_FAILED -> unfinishedWrites.merge(occurrence.node(), -1, Integer::sum);
             default -> {}
         }
-        if (!o.written().isEmpty()) {
-            unfinishedWrites.merge(o.node(), o.written().size(), Integer::sum);
+        if (!occurrence.written().isEmpty()) {
+            unfinishedWrites.merge(occurrence.node(), occurrence.written().size(), Integer::sum);
         }
-        if (isResult(o)) {
+        if (isResult(occurrence)) {
             seen.add(Observation.RESULT);
         }
-        if (!o.notices().isEmpty() || o.kind() == Occurrence.Kind.CRASHED) {
-            leaderMayHaveChanged(o);
+        if (!occurrence.notices().isEmpty() || occurrence.kind() == Occurrence.Kind.CRASHED) {
+            updateLeader(occurrence);
         }
     }
 
-    private static boolean isResult(Occurrence o) {
-        return !o.notices().isEmpty() && o.part() != null && !o.part().equals(LeaderView.PART);
+    private static boolean isResult(Occurrence occurrence) {
+        return !occurrence.notices().isEmpty()
+                && occurrence.part() != null
+                && !occurrence.part().equals(LeaderView.PART);
     }
 
-    private void leaderMayHaveChanged(Occurrence o) {
+    private void updateLeader(Occurrence occurrence) {
         leader = leaders.get();
         firstLeader = firstLeader.or(() -> leader);
         if (leader.isPresent() && !leader.equals(firstLeader)) {
             seen.add(Observation.LEADER_CHANGE);
-            if (isResult(o)) {
+            if (isResult(occurrence)) {
                 seen.add(Observation.RESULT_AFTER_FAILOVER);
             }
         }
     }
 
-    private void faultBegins() {
+    private void recordFault() {
         seen.add(Observation.FAULT);
         if (leader.isEmpty()) {
             seen.add(Observation.FAULT_DURING_ELECTION);
         }
     }
 
-    private void crashed(NodeId node) {
-        faultBegins();
+    private void recordCrash(NodeId node) {
+        recordFault();
         if (leader.equals(Optional.of(node))) {
             seen.add(Observation.LEADER_CRASH);
         }
@@ -95,7 +97,7 @@ final class Observer implements Checker {
         unfinishedWrites.remove(node);
     }
 
-    private void linksChanged(World world) {
+    private void recordLinkChanges(World world) {
         for (NodeId from : world.nodes()) {
             for (NodeId to : world.nodes()) {
                 List<NodeId> link = List.of(from, to);
@@ -109,7 +111,7 @@ final class Observer implements Checker {
                 if (from.equals(to) || world.passes(from, to)) {
                     cutSince.remove(link);
                 } else if (cutSince.putIfAbsent(link, world.now()) == null) {
-                    faultBegins();
+                    recordFault();
                 }
             }
         }
