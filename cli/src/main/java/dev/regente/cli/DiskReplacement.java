@@ -5,6 +5,7 @@ import dev.regente.election.ElectionEvent;
 import dev.regente.election.kernel.Explanation;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
+import dev.regente.election.loop.Phrases;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
@@ -32,11 +33,14 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
         StringBuilder text = new StringBuilder();
         for (Explanation.Detail detail : state.details()) {
             if (detail.name().equals(Explanation.NON_VOTING)) {
-                text.append(detail.value());
+                text.append(Phrases.nonVotingReason(detail.value()));
             } else if (text.length() > 0
                     && detail.name().matches("n[0-9]+")
                     && !detail.value().equals("connected")) {
-                text.append("; ").append(detail.name()).append(": ").append(detail.value());
+                text.append("; node ")
+                        .append(detail.name().substring(1))
+                        .append(": ")
+                        .append(detail.value());
             }
         }
         return text.toString();
@@ -57,7 +61,7 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
             for (long waited = 0; waited < TIMEOUT_MILLIS; waited += POLL_MILLIS) {
                 Explanation state = election.explain();
                 if (state.key().equals(Explanation.STOPPED) || state.key().equals(Explanation.HALTED)) {
-                    return fail("the node gave up before it was done: " + state, ExitCode.SOFTWARE);
+                    return fail("the disk was not replaced. " + state.toSentence(), ExitCode.SOFTWARE);
                 }
                 String reason = waitReason(state);
                 if (hasOwnRecord.getAsBoolean() || (reason.isEmpty() && voters().contains(self()))) {
@@ -66,10 +70,9 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
                 if (waited >= CALL_MILLIS && (!voters().contains(self()) || voters().size() == 1)) {
                     return fail(
                             reason.isEmpty()
-                                    ? self()
-                                            + " has no vote among the members, so there is nothing to replace; start it"
-                                            + " without replace, and for a vote give the command add"
-                                    : "no member has called. It " + reason,
+                                    ? Phrases.node(self()) + " is not a voter, so there is nothing to replace. Start it"
+                                            + " without 'replace'; to make it a voter, run 'regente node add'"
+                                    : "no member has connected to this node: " + reason,
                             ExitCode.USAGE);
                 }
                 if (!reason.isEmpty() && !reason.equals(lastReason) && waited > 0) {
@@ -80,8 +83,8 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
                 pause.await(POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
             return fail(
-                    "not all others answered within " + TIMEOUT_MILLIS / 1_000
-                            + " s: start them, or read about --force. It " + lastReason,
+                    "not all other voters answered within " + TIMEOUT_MILLIS / 1_000
+                            + " s. Start them, or see --force in --help. State of this node: " + lastReason,
                     ExitCode.SOFTWARE);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -103,11 +106,11 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
         election.close();
         if (hasOwnRecord.getAsBoolean()) {
             return fail(
-                    "this disk has a record of its own, so there is nothing to replace; "
-                            + (reason.isEmpty() ? "start the node without replace" : reason),
+                    "this data directory already holds votes, so there is nothing to replace; "
+                            + (reason.isEmpty() ? "start the node without 'replace'" : reason),
                     ExitCode.USAGE);
         }
-        out.println("done: this disk takes the place of the lost one; start the node without replace");
+        out.println("done: this disk has replaced the lost one. Now start the node without 'replace'");
         return ExitCode.OK;
     }
 

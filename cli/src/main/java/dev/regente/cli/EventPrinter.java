@@ -2,6 +2,8 @@ package dev.regente.cli;
 
 import dev.regente.election.ElectionEvent;
 import dev.regente.election.ElectionEvent.Kind;
+import dev.regente.election.kernel.Explanation;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.observe.EventJson;
 import java.io.PrintStream;
 import java.time.Instant;
@@ -22,6 +24,7 @@ final class EventPrinter implements Consumer<ElectionEvent> {
 
     private static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int MAX_REMEMBERED = 64;
+    private static final String STORE_IS_LATE = "the lease store has not renewed the lease in time";
 
     private final Map<String, Long> lastPrinted = new LinkedHashMap<>() {
         @Override
@@ -58,6 +61,14 @@ final class EventPrinter implements Consumer<ElectionEvent> {
         out.flush();
     }
 
+    /** Prints the state of the election as a sentence. Prints nothing as JSON, which has only events. */
+    void printState(Explanation state) {
+        if (json == null) {
+            out.println(CLOCK.format(Instant.now()) + " Node " + self + ": " + state.toSentence());
+            out.flush();
+        }
+    }
+
     private boolean isRepeated(ElectionEvent event) {
         String words = event.explanation().toString();
         Long last = lastPrinted.get(words);
@@ -69,25 +80,55 @@ final class EventPrinter implements Consumer<ElectionEvent> {
     }
 
     private String text(ElectionEvent event) {
-        StringBuilder line = new StringBuilder(80);
-        line.append(CLOCK.format(Instant.ofEpochMilli(event.wallMillis())));
-        line.append(" n").append(self).append(' ').append(EventJson.word(event.kind()));
-        switch (event.kind()) {
-            case LEADER ->
-                line.append(' ')
-                        .append(event.node() == null ? "none" : event.node().toString())
-                        .append(event.hearsay() ? " (by hearsay)" : "")
-                        .append(event.node() == null || event.term() == 0 ? "" : " term " + event.term());
-            case ELECTED, REVOKED -> line.append(event.term() > 0 ? " token " + event.term() : "");
-            case SUSPECT, TRUST -> line.append(' ').append(event.node());
-            default -> {
-                // other events need only their reason, which is added below
-            }
+        return CLOCK.format(Instant.ofEpochMilli(event.wallMillis())) + " Node " + self + describe(event);
+    }
+
+    /** Returns the text that follows "Node 1". */
+    private String describe(ElectionEvent event) {
+        String node = event.node() == null ? "another node" : Phrases.node(event.node());
+        String token = event.term() > 0 ? " (token " + event.term() + ")" : "";
+        return switch (event.kind()) {
+            case STARTED -> " has started.";
+            case SUSPECT -> describeSuspicion(node, event.reason());
+            case TRUST -> " hears from " + node + " again.";
+            case LEADER -> describeLeader(event);
+            case ELECTED -> " is now the leader" + token + ".";
+            case REVOKED ->
+                " is no longer the leader" + token + ": "
+                        + (hasStore && event.reason().equals("quorum-lost")
+                                ? STORE_IS_LATE
+                                : Phrases.revokeReason(event.reason()))
+                        + ".";
+            case AT_RISK ->
+                " is about to lose leadership: "
+                        + (hasStore ? STORE_IS_LATE : "a majority of the voters is not answering") + ".";
+            case HAND_OFF_WANTED -> " was asked to transfer leadership to " + node + ".";
+            case HAND_OFF_ENDED ->
+                event.reason().equals("done")
+                        ? " transferred leadership to " + node + "."
+                        : " did not transfer leadership to " + node + " (" + event.reason() + ").";
+            case HALTED -> " has left the election: " + event.reason() + ".";
+            case EXPLAIN -> ": " + event.explanation().toSentence();
+        };
+    }
+
+    private String describeLeader(ElectionEvent event) {
+        if (event.node() == null) {
+            return " has no leader now.";
         }
-        String reason = EventJson.reason(event);
-        if (hasStore && (reason.equals("quorum-lost") || reason.endsWith("majority-silent"))) {
-            reason += " (the lease store has not renewed the lease in time)";
-        }
-        return (reason.isEmpty() ? line : line.append(": ").append(reason)).toString();
+        String term = event.term() > 0 ? " (term " + event.term() + ")" : "";
+        return event.node().number() == self
+                ? " announces its leadership" + term + "."
+                : " follows " + Phrases.node(event.node()) + term
+                        + (event.hearsay() ? ", which it knows only through other nodes." : ".");
+    }
+
+    private static String describeSuspicion(String node, String reason) {
+        return switch (reason) {
+            case "handed-off", "released" -> " was told that " + node + " has stepped down.";
+            case "silent" -> " suspects that " + node + " is down: no heartbeat arrived in time.";
+            case "connection-closed" -> " suspects that " + node + " is down: the connection was closed.";
+            default -> " suspects that " + node + " is down" + (reason.isEmpty() ? "." : " (" + reason + ").");
+        };
     }
 }

@@ -122,7 +122,10 @@ public final class NodeCommand implements Callable<Integer> {
             ElectionBuilder builder = describe().listener(event -> {
                 printer.setSelf(built.get().config().self().number());
                 printer.accept(event);
-                if (event.kind() == ElectionEvent.Kind.HALTED) {
+                if (event.kind() == ElectionEvent.Kind.STARTED && events == Events.TEXT) {
+                    // says at once whom the node is waiting for
+                    printer.printState(built.get().explain());
+                } else if (event.kind() == ElectionEvent.Kind.HALTED) {
                     end.complete(event.reason());
                 } else if (DiskReplacement.showsOwnRecord(event)) {
                     hasOwnRecord.set(true);

@@ -137,7 +137,7 @@ public final class RunCommand implements Callable<Integer> {
             if (!tools.shell()) {
                 say("without " + ProgramGuard.SHELL + " the program goes on if this process is killed");
             }
-            observation.startHttp(election, event -> say(event.explanation().toString()));
+            observation.startHttp(election, event -> say(event.explanation().toSentence()));
             election.start();
         } catch (ElectionStartException | IOException e) {
             say(e.getMessage());

@@ -17,7 +17,8 @@ class DiskReplacementTest {
     @Test
     void waitReasonNamesCauseAndIgnoresElapsedTime() {
         assertThat(DiskReplacement.waitReason(state(4)))
-                .isEqualTo("replaces a lost disk: waits for the records of [n2, n3]; n3: it has not connected yet")
+                .isEqualTo(
+                        "it is replacing a lost disk, and is waiting to hear from nodes 2 and 3; node 3: it has not connected yet")
                 .isEqualTo(DiskReplacement.waitReason(state(104)));
     }
 

@@ -93,7 +93,7 @@ class NodeCommandIT {
                     Files.delete(file);
                 }
             }
-            assertThat(replaceDisk(first, 0)).contains("done: this disk takes the place of the lost one");
+            assertThat(replaceDisk(first, 0)).contains("done: this disk has replaced the lost one");
             nodes.start(first);
             assertThat(awaitAgreement(nodes.ids())).isEqualTo(second);
 
@@ -101,7 +101,7 @@ class NodeCommandIT {
             nodes.awaitEnd(second);
             int third = rest.get(0) == second ? rest.get(1) : rest.get(0);
             awaitAgreement(List.of(first, third)); // the node with the new disk votes
-            assertThat(replaceDisk(second, 2)).contains("this disk has a record of its own");
+            assertThat(replaceDisk(second, 2)).contains("this data directory already holds votes");
         }
     }
 

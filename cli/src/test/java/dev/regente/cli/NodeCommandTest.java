@@ -121,8 +121,9 @@ class NodeCommandTest {
     @Test
     void eventsArePrintedAsReadableLines() {
         assertThat(printedLine(false, event(ElectionEvent.Kind.LEADER, NodeId.of(3), 7, "heard")))
-                .endsWith(" n1 leader n3 term 7: heard");
+                .endsWith(" Node 1 follows node 3 (term 7).");
         assertThat(printedLine(false, event(ElectionEvent.Kind.REVOKED, NodeId.of(1), 7, "quorum-lost")))
-                .endsWith(" n1 revoked token 7: quorum-lost");
+                .endsWith(
+                        " Node 1 is no longer the leader (token 7): a majority of the voters did not answer in time.");
     }
 }

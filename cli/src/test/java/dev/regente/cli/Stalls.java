@@ -209,7 +209,7 @@ final class Stalls {
                 builder.node(id).peers(peers).data(directory.resolve("n" + id));
             }
             switch (stalled) {
-                case LOG -> LOGS.put(" - n" + id + " ", stall);
+                case LOG -> LOGS.put(" - Node " + id + " ", stall);
                 case METRICS -> builder.metrics(proxy(ElectionMetrics.class, ElectionMetrics.NONE, stall::pass));
                 case TRACE -> builder.trace(line -> stall.pass());
                 case ELIGIBILITY_CHECK ->

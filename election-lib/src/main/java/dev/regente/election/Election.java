@@ -184,8 +184,9 @@ public final class Election implements LeaderElection, AutoCloseable {
 
     /**
      * Explains the state of the election: why this node leads, which node leads and since when, or why there is no leader; with the
-     * state of each connection, and a callback that is stuck. Returns {@code does-not-answer} if the event loop does not answer within a
-     * second.
+     * state of each connection, and a callback that is stuck. Returns {@code does-not-answer} if the event loop does not answer within a second.
+     *
+     * <p>{@link Explanation#toSentence} gives the result in plain English.
      */
     public Explanation explain() {
         Explanation answer = node.explain(() -> local.driver().explain(), List.of(local));

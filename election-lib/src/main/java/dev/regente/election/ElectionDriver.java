@@ -272,7 +272,7 @@ class ElectionDriver implements KernelSetup.Listener {
 
     @Override
     public String describe() {
-        return kernelState.apply(NanoClock.nanos()).toString();
+        return explain().toSentence();
     }
 
     @Override

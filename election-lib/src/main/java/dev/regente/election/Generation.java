@@ -120,7 +120,8 @@ final class Generation implements NodeLoop.Owner {
         loop = new NodeLoop(port == 0 ? network : network.withPort(port), kernels, sharing, store, this, callbacks);
         if (!config.cluster().equals(MeshConfig.WARM_UP)) {
             long driftPpm = config.safety() == Safety.LEASED ? config.driftPpm() : 0;
-            loop.logLeaders(config.roster(), driftPpm, config.clockTolerance());
+            boolean needsMajority = config.leaseStore() == null && config.safety() != Safety.CLASSIC;
+            loop.logLeaders(config.roster(), needsMajority, driftPpm, config.clockTolerance());
         }
         loop.listen();
     }

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Notice;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.members.MemberService;
 import dev.regente.election.members.StoredMembers;
 import dev.regente.election.protocol.Configuration;
@@ -65,7 +66,10 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     public void explained(Explanation explanation, long nanos) {
         if (explanation.key().equals(Explanation.STALE_DISK)) {
-            LOG.error("{} neither leads nor votes any more: {}", config.self(), kernel.whyMute());
+            LOG.error(
+                    "Node {} can no longer lead or vote: {}.",
+                    config.self().number(),
+                    whyNonVoting().orElse(""));
         } else if (explanation.key().equals(Explanation.OTHER_HISTORY)) {
             String peer = explanation.detail("of").orElse("");
             LOG.warn(
@@ -91,7 +95,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
 
     @Override
     Optional<String> whyNonVoting() {
-        return Optional.ofNullable(kernel.whyMute());
+        return Optional.ofNullable(kernel.whyMute()).map(Phrases::nonVotingReason);
     }
 
     @Override

@@ -179,10 +179,12 @@ class LifecycleStressIT {
             began.await();
             assertThat(election.handOff(0).get().done()).isFalse();
             await(() -> election.explain().toString().contains("onElected has not returned"));
-            await(() -> Health.whyNotReady(election).orElse("").startsWith("a callback is stuck: onElected"));
+            await(() -> Health.whyNotReady(election).orElse("").contains("A callback is stuck: onElected"));
             if (Boolean.getBoolean("regente.long")) {
                 election.stepDown(Duration.ofMillis(1));
-                await(() -> Health.whyNotLive(election).orElse("").startsWith("callback-stuck"));
+                await(() -> Health.whyNotLive(election)
+                        .orElse("")
+                        .startsWith("The application has missed a change of leadership"));
             }
             release.release(Integer.MAX_VALUE);
             await(() -> !election.explain().toString().contains("callbackStuck"));

@@ -162,8 +162,8 @@ class ReplaceIT {
         assertThat(mute(again)).endsWith("run node replace");
         // a rolling replacement must stop at this node
         try (ElectionHttp http = ElectionHttp.start(again, new Counters(), 0)) {
-            String noVote = "503 this node has no vote: another disk was node 1 before";
-            await(() -> get(http, "ready").startsWith(noVote), again::explain);
+            String noVote = "This node cannot vote: its data directory was wiped or replaced";
+            await(() -> get(http, "ready").matches("(?s)503 .*" + noVote + ".*"), again::explain);
             assertThat(get(http, "metrics")).contains("regente_mute{cluster=\"replaced\",node=\"1\"} 1\n");
         }
         // two of three nodes run, but one of them has no vote: there is no majority

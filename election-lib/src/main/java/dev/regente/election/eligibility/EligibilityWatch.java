@@ -161,11 +161,11 @@ public final class EligibilityWatch {
         if (none != logged.equals(Objection.NONE) || found.endsLead() != logged.endsLead()) {
             if (none) {
                 LOG.info("{} may lead", name);
-            } else if (!hasAnswered && !found.endsLead()) {
-                // an application that is not ready yet is usual at a start
-                LOG.info("{} may not lead yet: {}", name, found.reason());
+            } else if (found.endsLead()) {
+                LOG.warn("{} must not lead: {}", name, found.reason());
             } else {
-                LOG.warn("{} {}: {}", name, found.endsLead() ? "must not lead" : "is not eligible", found.reason());
+                // an application that is not ready to lead is normal during a start or a shutdown
+                LOG.info("{} {}: {}", name, hasAnswered ? "is not eligible" : "may not lead yet", found.reason());
             }
         }
         logged = found;

@@ -83,6 +83,15 @@ public record Explanation(String key, List<Detail> details) {
                 .findFirst();
     }
 
+    /**
+     * Returns this explanation in plain English, for a log line or a status page: "No leader: 1 of 3 voters is reachable,
+     * and 2 are needed." The result is one line of one or more sentences. Its wording may change in any release, so
+     * programs should read {@link #key} and {@link #detail} instead.
+     */
+    public String toSentence() {
+        return new ExplanationSentences(this).text();
+    }
+
     @Override
     public String toString() {
         StringBuilder text = new StringBuilder(key);

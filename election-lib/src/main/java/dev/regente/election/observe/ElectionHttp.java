@@ -180,9 +180,9 @@ public final class ElectionHttp implements AutoCloseable {
     private Answer live(List<Election> all, boolean one) {
         Explanation state = one ? all.get(0).explain() : source.state().get();
         if (Health.whyNotLive(state).isPresent()) {
-            return new Answer(503, TEXT, state + "\n");
+            return new Answer(503, TEXT, state.toSentence() + "\n");
         }
-        return new Answer(200, TEXT, one ? state + "\n" : all.size() + " elections are open\n");
+        return new Answer(200, TEXT, one ? state.toSentence() + "\n" : all.size() + " elections are open\n");
     }
 
     private static Answer ready(List<Election> all) {
@@ -190,20 +190,13 @@ public final class ElectionHttp implements AutoCloseable {
                 .filter(each -> each.leadership().leader().isEmpty())
                 .map(Election::name)
                 .toList();
-        if (leaderless.isEmpty()) {
-            return all.stream()
-                    .flatMap(each -> Health.whyNotReady(each).stream())
-                    .findFirst()
-                    .map(why -> new Answer(503, TEXT, why + "\n"))
-                    .orElse(new Answer(200, TEXT, "a leader is known\n"));
-        }
-        String which = leaderless.get(0).isEmpty() ? "" : ": " + String.join(", ", leaderless);
-        String noVote = all.stream()
-                .flatMap(each -> Health.whyNoVote(each.explain()).stream())
+        boolean namesElections = !leaderless.isEmpty() && !leaderless.get(0).isEmpty();
+        String prefix = namesElections ? "Elections without a leader: " + String.join(", ", leaderless) + ". " : "";
+        return all.stream()
+                .flatMap(each -> Health.whyNotReady(each).stream())
                 .findFirst()
-                .map(why -> ", and " + why)
-                .orElse("");
-        return new Answer(503, TEXT, "no leader is known" + which + noVote + "\n");
+                .map(why -> new Answer(503, TEXT, prefix + why + "\n"))
+                .orElse(new Answer(200, TEXT, "a leader is known\n"));
     }
 
     private static Answer token(Election election) {

@@ -22,22 +22,19 @@ public final class Health {
     }
 
     static Optional<String> whyNotLive(Explanation state) {
-        return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toString()) : Optional.empty();
-    }
-
-    static Optional<String> whyNoVote(Explanation state) {
-        return state.detail(Explanation.NON_VOTING).map(why -> "this node has no vote: " + why);
+        return NOT_ALIVE.contains(state.key()) ? Optional.of(state.toSentence()) : Optional.empty();
     }
 
     /** Returns why this node is not ready: it cannot vote, knows no leader, is not live, or a callback is stuck. Empty if it is ready. */
     public static Optional<String> whyNotReady(Election election) {
         Explanation state = election.explain();
-        Optional<String> noVote = whyNoVote(state);
-        if (election.leadership().leader().isEmpty()) {
-            return Optional.of(
-                    "no leader is known" + noVote.map(why -> ", and " + why).orElse(""));
+        boolean knowsLeader = election.leadership().leader().isPresent();
+        if (NOT_ALIVE.contains(state.key())
+                || (!knowsLeader && state.key().equals(Explanation.NO_LEADER))
+                || state.detail(Explanation.NON_VOTING).isPresent()
+                || state.detail("callbackStuck").isPresent()) {
+            return Optional.of(state.toSentence());
         }
-        return noVote.or(() -> state.detail("callbackStuck").map(why -> "a callback is stuck: " + why))
-                .or(() -> whyNotLive(state));
+        return knowsLeader ? Optional.empty() : Optional.of("No leader is known.");
     }
 }

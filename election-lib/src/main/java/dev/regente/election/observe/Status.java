@@ -50,6 +50,7 @@ final class Status {
                 .with("key", state.key())
                 .with("details", details)
                 .withWholeText("text", state.toString())
+                .withWholeText("sentence", state.toSentence())
                 .toString();
     }
 

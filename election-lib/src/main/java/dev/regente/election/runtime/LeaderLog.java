@@ -3,6 +3,7 @@ package dev.regente.election.runtime;
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.loop.ClockRate;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.tcp.Mesh;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -47,7 +49,7 @@ final class LeaderLog {
         /** Says which links or disk are too slow for the settings; empty if none is. */
         Optional<String> slowness();
 
-        /** Describes the state of an election that has no leader. */
+        /** Returns the state of an election that has no leader, as {@code Explanation.toSentence} gives it. */
         String state(String election);
     }
 
@@ -56,9 +58,14 @@ final class LeaderLog {
     /** Whether this node was removed, or not added yet. */
     private boolean isOutside;
 
+    /** Whether this node has known a leader since it started. */
+    private boolean hasKnownLeader;
+
     private final long driftPpm;
     private final View view;
+    /** Logs a line at INFO, with "Node 1" before the given text. {@link #warn} does the same at WARN. */
     private final Consumer<String> info;
+
     private final Consumer<String> warn;
 
     /** Notices for the next {@link #write}: during an election the loop has no time to log. */
@@ -83,11 +90,12 @@ final class LeaderLog {
 
     private record Heard(String election, ElectionNotice notice, long nanos) {}
 
-    /** An event that happened in one or more elections. The number is the token or term of the last one. */
+    /** One log line about an event that happened in one or more elections. */
     private static final class LoggedEvent {
         private final String event;
         private final String reason;
         private final List<String> elections = new ArrayList<>();
+        /** The token or term, such as "token 4". It is shown only if the event happened in a single election. */
         private String number;
 
         LoggedEvent(String event, String reason) {
@@ -97,7 +105,7 @@ final class LeaderLog {
 
         @Override
         public String toString() {
-            return event + inElections(elections) + reason + (elections.size() == 1 ? ", " + number : "");
+            return event + inElections(elections) + (elections.size() == 1 ? " (" + number + ")" : "") + reason + ".";
         }
     }
 
@@ -112,8 +120,8 @@ final class LeaderLog {
         this.roster = roster;
         this.driftPpm = driftPpm;
         this.view = view;
-        this.info = info;
-        this.warn = warn;
+        this.info = text -> info.accept("Node " + self.number() + text);
+        this.warn = text -> warn.accept("Node " + self.number() + text);
         watchVoters();
     }
 
@@ -130,12 +138,30 @@ final class LeaderLog {
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
         if (isOutside) {
-            warn.accept("is no member of the cluster, in which " + members.voters() + " vote: add it, or stop it");
+            warn.accept(" is not a member of the cluster, whose voters are " + Phrases.nodes(members.voters())
+                    + ". Add it with 'regente node add', or stop it.");
         } else if (!members.voters().equals(roster.voters())) {
-            info.accept("the voters are " + members.voters() + " now");
+            info.accept(": the voters are now " + Phrases.nodes(members.voters()) + ".");
         }
         roster = members;
         watchVoters();
+    }
+
+    /** Logs which peers this node needs for a majority, unless it needs none. Called when the node starts. */
+    void logWaitingForPeers() {
+        Set<NodeId> others = peerReminders.keySet();
+        int needed = roster.quorum() - (roster.votes(self) ? 1 : 0);
+        if (needed == 0) {
+            return;
+        }
+        String peers;
+        if (needed == others.size()) {
+            peers = Phrases.nodes(others);
+        } else {
+            peers = needed == 1 ? "node " + Phrases.numbers(others, "or") : needed + " of " + Phrases.nodes(others);
+        }
+        info.accept(" has started, and is waiting for " + peers + ". An election needs " + roster.quorum() + " of "
+                + roster.voters().size() + " voters.");
     }
 
     /** An election was opened. Its name is empty if it is the node's only one. */
@@ -155,6 +181,7 @@ final class LeaderLog {
         boolean isLogged = notice instanceof ElectionNotice.Elected
                 || notice instanceof ElectionNotice.Revoked
                 || notice instanceof ElectionNotice.LeaderChanged
+                || notice instanceof ElectionNotice.HandOffEnded
                 || notice instanceof ElectionNotice.DiskReturned;
         return isLogged && queuedNotices.add(new Heard(election, notice, now)) && queuedNotices.size() == 1;
     }
@@ -168,10 +195,11 @@ final class LeaderLog {
                 .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
                 .slowerPpm(sentNanos, now);
         if (slower != 0 && clockReminder.isDue(true, now)) {
-            warn.accept("the clock of " + leader + " has run " + percent(Math.abs(slower)) + " % "
-                    + (slower > 0 ? "slower" : "faster") + " than the one here for some seconds. At more than "
-                    + percent(2 * driftPpm) + " % two nodes may lead at once for a moment: limit how fast clocks are"
-                    + " corrected (operations.md says how)");
+            warn.accept(": the clock of " + Phrases.node(leader) + " has been running " + percent(Math.abs(slower))
+                    + " % "
+                    + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
+                    + percent(2 * driftPpm) + " % can briefly cause two leaders. Limit how fast your time service"
+                    + " corrects the clocks (see docs/library/operations.md).");
         }
     }
 
@@ -181,27 +209,54 @@ final class LeaderLog {
 
     private void process(String election, ElectionNotice notice, long now) {
         if (notice instanceof ElectionNotice.Elected it) {
-            addEvent("leads", "", election, "token " + it.token());
+            addEvent(" is now the leader", "", election, "token " + it.token());
         } else if (notice instanceof ElectionNotice.Revoked it) {
-            String reason = it.reason().name().toLowerCase(Locale.ROOT).replace('_', '-');
-            String cause = it.reason() == ElectionNotice.Reason.QUORUM_LOST
-                    ? view.whyNotRenewed().orElse("of " + reason)
-                    : "of " + reason;
-            addEvent("leads no more", ", because " + cause, election, "token " + it.token());
+            addEvent(
+                    " is no longer the leader",
+                    ": " + describeRevocation(election, it),
+                    election,
+                    "token " + it.token());
         } else if (notice instanceof ElectionNotice.DiskReturned it) {
-            warn.accept(
-                    "hears that the disk of " + it.peer() + " returned from an older copy, or may have: " + it.peer()
-                            + " has no vote" + (election.isEmpty() ? "" : " in '" + election + "'")
-                            + " until all other voters have told it how they voted");
+            warn.accept(": the data directory of " + Phrases.node(it.peer())
+                    + " may have been restored from an older copy."
+                    + " That node cannot vote" + inElections(List.of(election)) + " until it has heard from all other"
+                    + " voters, so make sure that they are running.");
         } else if (notice instanceof ElectionNotice.LeaderChanged it && it.leader() == null) {
             leaderlessSince.putIfAbsent(election, now);
         } else if (notice instanceof ElectionNotice.LeaderChanged it) {
             leaderlessSince.remove(election);
+            hasKnownLeader = true;
             String leader = it.leader() + " " + it.term();
             if (!leader.equals(leaders.put(election, leader)) && !it.leader().equals(self)) {
-                addEvent("follows " + it.leader(), "", election, "term " + it.term());
+                addEvent(" follows " + Phrases.node(it.leader()), "", election, "term " + it.term());
             }
         }
+    }
+
+    private String describeRevocation(String election, ElectionNotice.Revoked revoked) {
+        String general = Phrases.revokeReason(
+                revoked.reason().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return switch (revoked.reason()) {
+            case QUORUM_LOST -> view.whyNotRenewed().orElse(general);
+            case HANDED_OFF ->
+                findTransferTarget(election)
+                        .map(target -> "it transferred leadership to " + Phrases.node(target))
+                        .orElse(general);
+            case CLOSED -> election.isEmpty() ? general : "it has left that election";
+            default -> general;
+        };
+    }
+
+    /** Returns the target of a leadership transfer. The kernel names it in a notice that follows the revocation. */
+    private Optional<NodeId> findTransferTarget(String election) {
+        for (Heard each : queuedNotices) {
+            if (each.election().equals(election)
+                    && each.notice() instanceof ElectionNotice.HandOffEnded it
+                    && it.done()) {
+                return Optional.ofNullable(it.target());
+            }
+        }
+        return Optional.empty();
     }
 
     private void addEvent(String event, String reason, String election, String number) {
@@ -246,67 +301,60 @@ final class LeaderLog {
         if (leaderReminder.isDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
-            warn.accept("has known no leader" + inElections(leaderless) + " for " + formatDuration(now - since) + ": "
-                    + slowness.map(text -> text + "; ").orElse("")
-                    + describeVotes(links, whyMute, leaderless.get(0)));
+            // the nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns
+            boolean isStarting = !hasKnownLeader && now - since < MINUTE && countReachable(links) < roster.quorum();
+            (isStarting ? info : warn)
+                    .accept(" has had no leader" + inElections(leaderless) + " for " + formatDuration(now - since)
+                            + ": " + describeWhyNoLeader(leaderless.get(0)));
         }
         if (slownessReminder.isDue(slowness.isPresent(), now)) {
-            warn.accept("may fail to become or stay the leader: " + slowness.get());
+            warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
         }
         Optional<String> clockProblem = view.clockProblem();
         if (clockProblem.isEmpty() && wallClockReminder.hasWarned()) {
-            info.accept("the wall clocks of the nodes agree again");
+            info.accept(": the wall clocks of all nodes agree again.");
         }
         if (wallClockReminder.isDue(clockProblem.isPresent(), now)) {
-            warn.accept(clockProblem.get() + ": check the time service (NTP)");
+            warn.accept(": " + clockProblem.get() + ". Check the time service (NTP).");
         }
         Optional<String> storeProblem = view.storeProblem();
         if (storeProblem.isEmpty() && storeReminder.hasWarned()) {
-            info.accept("the lease store answers again");
+            info.accept(": the lease store is available again.");
         }
         if (storeReminder.isDue(storeProblem.isPresent(), now)) {
-            warn.accept(storeProblem.get());
+            warn.accept(": " + storeProblem.get());
         }
         // without a leader, the warning above includes this
         boolean hasLeaders = leaderlessSince.isEmpty();
         if (voteReminder.isDue(hasLeaders && whyMute != null, now)) {
-            warn.accept("has no vote, so that the cluster survives one failure less: " + whyMute);
+            warn.accept(" cannot vote, so the cluster tolerates one failure fewer: " + whyMute + ".");
         }
         peerReminders.forEach((peer, reminder) -> {
             String link = links.getOrDefault(peer, Mesh.CONNECTED);
             boolean connected = link.equals(Mesh.CONNECTED);
             if (connected && reminder.hasWarned()) {
-                info.accept(peer + " is back");
+                info.accept(" is connected to " + Phrases.node(peer) + " again.");
             }
             if (reminder.isDue(hasLeaders && !connected, now)) {
-                warn.accept(
-                        peer + " has been missing for " + formatDuration(now - reminder.sinceNanos()) + ": " + link);
+                warn.accept(": " + Phrases.node(peer) + " has been unavailable for "
+                        + formatDuration(now - reminder.sinceNanos()) + " (" + link
+                        + "). The cluster tolerates one failure fewer until that node is back.");
             }
         });
     }
 
-    private String describeVotes(Map<NodeId, String> links, String whyMute, String election) {
-        if (peerReminders.isEmpty() && whyMute == null) {
-            return view.state(election);
-        }
-        List<String> missing = new ArrayList<>();
-        for (NodeId voter : peerReminders.keySet()) {
-            String link = links.getOrDefault(voter, Mesh.CONNECTED);
-            if (!link.equals(Mesh.CONNECTED)) {
-                missing.add(voter + " (" + link + ")");
-            }
-        }
-        String text = roster.quorum() + " of " + roster.voters().size() + " votes are needed, ";
-        int available = peerReminders.size() - missing.size() + (roster.votes(self) ? 1 : 0);
-        if (whyMute != null) {
-            text += "and this node has none: " + whyMute;
-        } else {
-            text += "and " + available + (available == 1 ? " is here" : " are here");
-        }
-        if (!missing.isEmpty()) {
-            text += "; missing: " + String.join(", ", missing);
-        }
-        return whyMute != null || available < roster.quorum() ? text : text + "; " + view.state(election);
+    /** Counts the voters that are connected to this node, including this node itself. */
+    private long countReachable(Map<NodeId, String> links) {
+        return roster.voters().stream()
+                .filter(voter -> links.getOrDefault(voter, Mesh.CONNECTED).equals(Mesh.CONNECTED))
+                .count();
+    }
+
+    /** Returns the sentences that follow "Node 1 has had no leader for 10 s: ". */
+    private String describeWhyNoLeader(String election) {
+        String sentence = view.state(election);
+        String prefix = "No leader: ";
+        return sentence.startsWith(prefix) ? sentence.substring(prefix.length()) : sentence;
     }
 
     private static String formatDuration(long nanos) {

@@ -148,11 +148,12 @@ public final class NodeLoop {
     /**
      * Logs leaders, and the reason when there is none. Call it before the start.
      *
+     * @param needsMajority whether a majority of the voters must confirm a leader
      * @param driftPpm the permitted drift of a clock in parts per million; 0 if nothing depends on clocks
      * @param tolerance larger differences of wall clocks are logged too
      */
-    public void logLeaders(Roster roster, long driftPpm, Duration tolerance) {
-        node.watch.logLeaders(roster, driftPpm, tolerance);
+    public void logLeaders(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
+        node.watch.logLeaders(roster, needsMajority, driftPpm, tolerance);
     }
 
     /** Opens the port, and may block. {@link #start} or {@link #abandon} must follow. */

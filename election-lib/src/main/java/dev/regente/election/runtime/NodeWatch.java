@@ -9,6 +9,7 @@ import dev.regente.election.loop.ClockWatch;
 import dev.regente.election.loop.Log;
 import dev.regente.election.loop.LoopTimer;
 import dev.regente.election.loop.NanoClock;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.protocol.ElectionSettings;
 import dev.regente.election.tcp.MeshConfig;
@@ -35,6 +36,7 @@ final class NodeWatch implements LeaderLog.View {
 
     private Duration clockTolerance;
     private LoopTimer logTimer;
+    private boolean needsMajority;
 
     NodeWatch(RunningNode node, MeshConfig config) {
         this.node = node;
@@ -49,15 +51,11 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     /** Turns on the log of leaders, and of wall clocks that differ by more than is tolerated. Call it before the start. */
-    void logLeaders(Roster roster, long driftPpm, Duration tolerance) {
+    void logLeaders(Roster roster, boolean needsMajority, long driftPpm, Duration tolerance) {
+        this.needsMajority = needsMajority;
         clockTolerance = tolerance;
         leaderLog = new LeaderLog(
-                node.self,
-                roster,
-                driftPpm,
-                this,
-                line -> LEADER.info("{} {}", node.self, line),
-                line -> LEADER.warn("{} {}", node.self, line));
+                node.self, roster, driftPpm, this, line -> LEADER.info("{}", line), line -> LEADER.warn("{}", line));
         logTimer = node.loop.timer(leaderLog::write);
     }
 
@@ -68,6 +66,9 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     void started() {
+        if (leaderLog != null && needsMajority) {
+            leaderLog.logWaitingForPeers();
+        }
         if (leaderLog != null && node.shared == null) {
             leaderLog.opened("", node.loop.now());
         }
@@ -194,7 +195,7 @@ final class NodeWatch implements LeaderLog.View {
         for (KernelHost<?> host : node.hosts()) {
             ElectionKernel election = host.setup().election();
             if (election != null && election.whyMute() != null) {
-                return election.whyMute();
+                return Phrases.nonVotingReason(election.whyMute());
             }
         }
         return null;

@@ -1,6 +1,7 @@
 package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
 import java.util.ArrayList;
@@ -86,7 +87,7 @@ final class Greeting {
             return "it has the id of this node, " + self;
         }
         if (peersChange) {
-            return describeDifferences(hello.facts());
+            return describeDifferences(hello.from(), hello.facts());
         }
         if (!config.peers().containsKey(hello.from())) {
             return hello.from() + " is not among the configured nodes of " + self;
@@ -94,7 +95,7 @@ final class Greeting {
         if (dialled == null && hello.from().compareTo(self) < 0) {
             return "the node with the higher id dials, which is " + self;
         }
-        return describeDifferences(hello.facts());
+        return describeDifferences(hello.from(), hello.facts());
     }
 
     /** Returns why a node or person of this cluster is refused, or null for that of this node. */
@@ -107,7 +108,7 @@ final class Greeting {
     }
 
     /** Lists the settings that differ, in a line of limited length; null if there are none. */
-    private String describeDifferences(Map<String, String> theirs) {
+    private String describeDifferences(NodeId peer, Map<String, String> theirs) {
         TreeSet<String> names = new TreeSet<>(config.facts().keySet());
         names.addAll(theirs.keySet());
         if (membersChanged || theirs.containsKey(MEMBERS)) {
@@ -122,14 +123,16 @@ final class Greeting {
             String ours = config.facts().getOrDefault(name, "not set");
             String other = theirs.getOrDefault(name, "not set");
             if (!ours.equals(other)) {
-                found.add(shorten(name) + " is " + shorten(other) + " there and " + ours + " on " + config.self());
+                found.add(shorten(name) + " is " + shorten(other) + " on " + Phrases.node(peer) + ", but " + ours
+                        + " on " + Phrases.node(config.self()));
             }
         }
         if (found.isEmpty()) {
             return null;
         }
         String rest = found.size() > MAX_SHOWN ? "; and " + (found.size() - MAX_SHOWN) + " more" : "";
-        return "other configuration: " + String.join("; ", found.subList(0, Math.min(found.size(), MAX_SHOWN))) + rest;
+        return "all nodes must use the same settings: "
+                + String.join("; ", found.subList(0, Math.min(found.size(), MAX_SHOWN))) + rest;
     }
 
     private static String shorten(String text) {

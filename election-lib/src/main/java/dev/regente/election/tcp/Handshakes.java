@@ -2,6 +2,7 @@ package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
+import dev.regente.election.loop.Phrases;
 import dev.regente.election.wire.Control;
 import dev.regente.election.wire.Frames;
 import dev.regente.election.wire.Hello;
@@ -70,9 +71,10 @@ final class Handshakes {
         if (mesh.disk(hello) == Mesh.Disk.UNKNOWN) {
             mesh.warnings.warn(
                     peer.id,
-                    peer.id + " has connected with another disk than the one known here as " + peer.id
-                            + ", and has no vote: if the known disk is lost for good, run node replace on " + peer.id
-                            + "; if it is not, the two nodes belong to different clusters");
+                    "the data directory of " + Phrases.node(peer.id)
+                            + " was wiped or replaced, so that node cannot vote."
+                            + " Restore the old directory, or run 'regente node replace' there. If neither happened,"
+                            + " the two nodes belong to different clusters");
         }
         mesh.listener.linkUp(peer.id, hello.profile());
     }

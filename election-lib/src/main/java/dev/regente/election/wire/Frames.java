@@ -5,7 +5,11 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 
 /**
@@ -115,6 +119,13 @@ public final class Frames {
 
         private static final int TLS_ALERT = 0x1503;
 
+        /** The first four bytes of common HTTP requests, read as the length of a frame. */
+        private static final Set<Integer> HTTP_METHODS = Stream.of(
+                        "GET ", "HEAD", "POST", "PUT ", "DELE", "PATC", "OPTI")
+                .map(start -> ByteBuffer.wrap(start.getBytes(StandardCharsets.US_ASCII))
+                        .getInt())
+                .collect(Collectors.toUnmodifiableSet());
+
         private final CRC32C crc = new CRC32C();
         private ByteBuffer buffer = ByteBuffer.allocate(SMALL);
         /** Checks the tag of each frame; null without a shared key. */
@@ -161,9 +172,13 @@ public final class Frames {
             if (length >>> 16 == TLS_HANDSHAKE || length >>> 16 == TLS_ALERT) {
                 throw new MalformedMessage("TLS data, but this node has no certificate");
             }
+            if (length > maxFrame && HTTP_METHODS.contains(length)) {
+                throw new MalformedMessage("an HTTP request, but this is the election port. HTTP clients must use the"
+                        + " port of the application (--http)");
+            }
             if (length < 1 || length > maxFrame) {
                 throw new MalformedMessage(
-                        "a frame of " + Integer.toUnsignedString(length) + " bytes, and the most is " + maxFrame);
+                        "a frame of " + Integer.toUnsignedString(length) + " bytes, but the limit is " + maxFrame);
             }
             if (available < PREFIX + length) {
                 if (buffer.capacity() < PREFIX + length) {

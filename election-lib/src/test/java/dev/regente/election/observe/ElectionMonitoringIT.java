@@ -78,7 +78,7 @@ class ElectionMonitoringIT {
         try (ElectionHttp http = ElectionHttp.start(election, counters, 0)) {
             assertThat(http.address().getAddress().isLoopbackAddress()).isTrue();
             assertThat(get(http, "/live").statusCode()).isEqualTo(200);
-            assertThat(get(http, "/live").body()).startsWith("leads, token=1, remainingMillis=");
+            assertThat(get(http, "/live").body()).isEqualTo("This node is the leader (token 1).\n");
             assertThat(get(http, "/ready").statusCode()).isEqualTo(200);
             assertThat(get(http, "/leader").body())
                     .startsWith("{\"node\":1,\"leader\":1,\"term\":1,\"isLeader\":true,\"token\":1,\"hearsay\":false,"
@@ -105,7 +105,7 @@ class ElectionMonitoringIT {
 
             election.close();
             assertThat(get(http, "/live").statusCode()).isEqualTo(503);
-            assertThat(get(http, "/live").body()).isEqualTo("stopped, reason=closed\n");
+            assertThat(get(http, "/live").body()).isEqualTo("This node has been shut down.\n");
             assertThat(get(http, "/ready").statusCode()).isEqualTo(503);
             assertThat(get(http, "/token").statusCode()).isEqualTo(503);
             assertThat(get(http, "/leader").body()).contains("\"leader\":null", "\"isLeader\":false", "\"since\":null");
@@ -113,7 +113,7 @@ class ElectionMonitoringIT {
     }
 
     @Test
-    void readinessNamesTheMissingVoteOfNodeWithoutLeader() throws Exception {
+    void readinessSaysWhyThereIsNoLeader() throws Exception {
         try (ServerSocket silentPeer = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 Election alone = SingleNode.builder("pair")
                         .peers("2=127.0.0.1:" + silentPeer.getLocalPort())
@@ -122,7 +122,8 @@ class ElectionMonitoringIT {
                         .start();
                 ElectionHttp http = ElectionHttp.start(alone, counters, 0)) {
             await(() -> alone.explain().detail(Explanation.NON_VOTING).isPresent());
-            assertThat(get(http, "/ready").body()).startsWith("no leader is known, and this node has no vote: ");
+            assertThat(get(http, "/ready").body())
+                    .startsWith("No leader: 1 of 2 voters is reachable, and 2 are needed.");
         }
     }
 

@@ -60,7 +60,7 @@ class ElectionNodeMonitoringIT {
             assertThat(get(http, "/explain?x=y&election=duty+%222%22%2C%20a%3Db%26c")
                             .body())
                     .startsWith("{\"election\":\"duty \\\"2\\\", a=b&c\",\"key\":\"leads\"");
-            assertThat(get(http, "/live?election=duty-1").body()).startsWith("leads, token=1");
+            assertThat(get(http, "/live?election=duty-1").body()).startsWith("This node is the leader (token 1).");
             assertThat(get(http, "/leader?election=none").statusCode()).isEqualTo(404);
             assertThat(get(http, "/metrics").body())
                     .containsOnlyOnce("# TYPE regente_is_leader gauge")
@@ -71,7 +71,7 @@ class ElectionNodeMonitoringIT {
             node.find("duty-1").orElseThrow().stepDown(java.time.Duration.ofMinutes(1));
             await(() -> node.find("duty-1").orElseThrow().leadership().leader().isEmpty());
             assertThat(get(http, "/ready").statusCode()).isEqualTo(503);
-            assertThat(get(http, "/ready").body()).isEqualTo("no leader is known: duty-1\n");
+            assertThat(get(http, "/ready").body()).startsWith("Elections without a leader: duty-1. No leader");
             node.close();
             assertThat(get(http, "/live").statusCode()).isEqualTo(503);
         }

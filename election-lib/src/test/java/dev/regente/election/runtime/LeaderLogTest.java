@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the log lines of node 1 in a cluster of three. */
 class LeaderLogTest {
     private static final long SECOND = 1_000_000_000L;
+    private static final String REFUSED =
+            " (connection refused). The cluster tolerates one failure fewer until that node is back.";
     private static final NodeId N1 = NodeId.of(1);
     private static final NodeId N2 = NodeId.of(2);
     private static final NodeId N3 = NodeId.of(3);
@@ -68,7 +70,7 @@ class LeaderLogTest {
 
                 @Override
                 public String state(String election) {
-                    return "campaigns";
+                    return "No leader: no node has been elected yet.";
                 }
             },
             line -> lines.add("INFO " + line),
@@ -104,28 +106,31 @@ class LeaderLogTest {
         publish("", new LeaderChanged(N3, 4, true, "heard"));
         publish("", new LeaderChanged(N3, 4, false, "heard"));
         advanceSeconds(1);
-        assertLogged("INFO follows n3, term 4");
+        assertLogged("INFO Node 1 follows node 3 (term 4).");
         publish("", new LeaderChanged(null, 0, false, "silent"));
         publish("", new LeaderChanged(N1, 5, false, "won"));
         publish("", new Elected(5));
         advanceSeconds(1);
-        assertLogged("INFO leads, token 5");
+        assertLogged("INFO Node 1 is now the leader (token 5).");
         publish("", new Revoked(5, ElectionNotice.Reason.QUORUM_LOST));
         publish("", new LeaderChanged(null, 0, false, "quorum-lost"));
         publish("", new LeaderChanged(N3, 6, false, "heard"));
         advanceSeconds(3);
-        assertLogged("INFO leads no more, because of quorum-lost, token 5", "INFO follows n3, term 6");
+        assertLogged(
+                "INFO Node 1 is no longer the leader (token 5): a majority of the voters did not answer in time.",
+                "INFO Node 1 follows node 3 (term 6).");
     }
 
     @Test
-    void slownessIsNamedWithoutLeaderAndWhenItLasts() {
+    void slownessIsReportedWhenItLasts() {
         log.opened("", now);
         slowness = Optional.of("too slow");
         advanceSeconds(10);
-        assertLogged("WARN has known no leader for 10 s: too slow; 2 of 3 votes are needed, and 3 are here; campaigns");
+        assertLogged("WARN Node 1 has had no leader for 10 s: no node has been elected yet.");
         publish("", new LeaderChanged(N3, 4, false, "heard"));
         advanceSeconds(600);
-        assertLogged("INFO follows n3, term 4", "WARN may fail to become or stay the leader: too slow");
+        assertLogged(
+                "INFO Node 1 follows node 3 (term 4).", "WARN Node 1 may fail to become or stay the leader: too slow.");
     }
 
     @Test
@@ -149,8 +154,8 @@ class LeaderLogTest {
         log.changeMembers(others, false);
         advanceSeconds(100);
         assertLogged(
-                "INFO the voters are [n2, n3] now",
-                "WARN is no member of the cluster, in which [n2, n3] vote: add it, or stop it");
+                "INFO Node 1: the voters are now nodes 2 and 3.",
+                "WARN Node 1 is not a member of the cluster, whose voters are nodes 2 and 3. Add it with 'regente node add', or stop it.");
     }
 
     @Test
@@ -161,8 +166,8 @@ class LeaderLogTest {
         }
         advanceSeconds(1);
         assertLogged(
-                "INFO follows n2 in 'duty-1', 'duty-2', 'duty-3', 'duty-4', 'duty-5' and 1 more",
-                "INFO leads in 'duty-7', token 9");
+                "INFO Node 1 follows node 2 in 'duty-1', 'duty-2', 'duty-3', 'duty-4', 'duty-5' and 1 more.",
+                "INFO Node 1 is now the leader in 'duty-7' (token 9).");
     }
 
     @Test
@@ -174,41 +179,38 @@ class LeaderLogTest {
         publish("duty", new LeaderChanged(null, 0, false, "closed"));
         log.closed("duty");
         advanceSeconds(100);
-        assertLogged("INFO leads in 'duty', token 1", "INFO leads no more in 'duty', because of closed, token 1");
+        assertLogged(
+                "INFO Node 1 is now the leader in 'duty' (token 1).",
+                "INFO Node 1 is no longer the leader in 'duty' (token 1): it has left that election.");
         log.opened("duty", now);
         advanceSeconds(10);
-        assertThat(lines).singleElement().asString().startsWith("WARN has known no leader in 'duty' for 10 s");
+        assertThat(lines).singleElement().asString().startsWith("WARN Node 1 has had no leader in 'duty' for 10 s");
     }
 
     @Test
-    void missingLeaderIsReportedAfterTenSecondsAndThenRarely() {
+    void startingNodeWaitsOneMinuteForItsPeersAndThenWarnsRarely() {
         log.opened("", now);
         links.put(N2, "connection refused");
         links.put(N3, "refused: it belongs to the cluster 'others'");
         advanceSeconds(9);
         assertLogged();
         advanceSeconds(1);
-        assertLogged(
-                "WARN has known no leader for 10 s: 2 of 3 votes are needed, and 1 is here; missing: n2 (connection refused), n3"
-                        + " (refused: it belongs to the cluster 'others')");
+        assertLogged("INFO Node 1 has had no leader for 10 s: no node has been elected yet.");
         advanceSeconds(59);
         assertLogged();
-        links.put(N2, "connected");
         advanceSeconds(1);
-        assertLogged(
-                "WARN has known no leader for 70 s: 2 of 3 votes are needed, and 2 are here; missing: n3 (refused: it belongs to"
-                        + " the cluster 'others'); campaigns");
+        assertLogged("WARN Node 1 has had no leader for 70 s: no node has been elected yet.");
         advanceMinutes(24 * 60);
         assertThat(lines).hasSizeBetween(20, 30).last().asString().contains("for 23 h");
         lines.clear();
         publish("", new LeaderChanged(N2, 1, false, "heard"));
         advanceSeconds(1);
-        assertLogged("INFO follows n2, term 1");
+        assertLogged("INFO Node 1 follows node 2 (term 1).");
         publish("", new LeaderChanged(null, 0, false, "silent"));
         advanceSeconds(9);
         assertLogged();
         advanceSeconds(1);
-        assertThat(lines).hasSize(1);
+        assertThat(lines).singleElement().asString().startsWith("WARN Node 1 has had no leader for 10 s");
     }
 
     @Test
@@ -220,14 +222,14 @@ class LeaderLogTest {
         advanceSeconds(60);
         assertLogged();
         advanceSeconds(1);
-        assertLogged("WARN n3 has been missing for 60 s: connection refused");
+        assertLogged("WARN Node 1: node 3 has been unavailable for 60 s" + REFUSED);
         advanceMinutes(2 * 24 * 60);
         assertLogged(
-                "WARN n3 has been missing for 24 h: connection refused",
-                "WARN n3 has been missing for 2 days: connection refused");
+                "WARN Node 1: node 3 has been unavailable for 24 h" + REFUSED,
+                "WARN Node 1: node 3 has been unavailable for 2 days" + REFUSED);
         links.put(N3, "connected");
         advanceSeconds(100);
-        assertLogged("INFO n3 is back");
+        assertLogged("INFO Node 1 is connected to node 3 again.");
     }
 
     @Test
@@ -237,14 +239,14 @@ class LeaderLogTest {
         lines.clear();
         whyMute = "another disk was node 1 before: run node replace";
         advanceSeconds(11);
-        assertLogged("WARN has no vote, so that the cluster survives one failure less: " + whyMute);
+        assertLogged("WARN Node 1 cannot vote, so the cluster tolerates one failure fewer: " + whyMute + ".");
         publish("", new LeaderChanged(null, 0, false, "silent"));
         advanceSeconds(10);
-        assertLogged("WARN has known no leader for 10 s: 2 of 3 votes are needed, and this node has none: " + whyMute);
+        assertLogged("WARN Node 1 has had no leader for 10 s: no node has been elected yet.");
         whyMute = null;
         publish("", new LeaderChanged(N2, 2, false, "heard"));
         advanceSeconds(100);
-        assertLogged("INFO follows n2, term 2");
+        assertLogged("INFO Node 1 follows node 2 (term 2).");
     }
 
     @Test
@@ -253,29 +255,29 @@ class LeaderLogTest {
         publish("", new LeaderChanged(N1, 5, false, "won"));
         publish("", new Elected(5));
         advanceSeconds(1);
-        assertLogged("INFO leads, token 5");
+        assertLogged("INFO Node 1 is now the leader (token 5).");
         storeProblem = Optional.of("the database has not answered for 3 s");
         publish("", new Revoked(5, ElectionNotice.Reason.QUORUM_LOST));
         advanceSeconds(2);
         assertLogged(
-                "INFO leads no more, because the database has not answered for 3 s, token 5",
-                "WARN the database has not answered for 3 s");
+                "INFO Node 1 is no longer the leader (token 5): the database has not answered for 3 s.",
+                "WARN Node 1: the database has not answered for 3 s");
         storeProblem = Optional.empty();
         advanceSeconds(2);
-        assertLogged("INFO the lease store answers again");
+        assertLogged("INFO Node 1: the lease store is available again.");
     }
 
     @Test
     void wrongWallClockIsReportedAtOnceAndThenHourly() {
         clockProblem = Optional.of("the wall clock of n1 is 24 h ahead of the cluster's time");
         advanceSeconds(1);
-        assertLogged("WARN " + clockProblem.get() + ": check the time service (NTP)");
+        assertLogged("WARN Node 1: " + clockProblem.get() + ". Check the time service (NTP).");
         advanceMinutes(59);
         assertLogged();
         advanceMinutes(1);
-        assertLogged("WARN " + clockProblem.get() + ": check the time service (NTP)");
+        assertLogged("WARN Node 1: " + clockProblem.get() + ". Check the time service (NTP).");
         clockProblem = Optional.empty();
         advanceSeconds(10);
-        assertLogged("INFO the wall clocks of the nodes agree again");
+        assertLogged("INFO Node 1: the wall clocks of all nodes agree again.");
     }
 }

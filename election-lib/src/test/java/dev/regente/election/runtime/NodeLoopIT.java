@@ -342,7 +342,7 @@ class NodeLoopIT {
         other.facts = Map.of("lease", "300ms");
         try (ToyNode n1 = node(1).start();
                 other) {
-            assertRefused(other.start(), n1, "lease is 300ms there and 500ms on n1");
+            assertRefused(other.start(), n1, "lease is 300ms on node 2, but 500ms on node 1");
         }
     }
 

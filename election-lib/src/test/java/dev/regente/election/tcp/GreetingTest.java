@@ -54,8 +54,8 @@ class GreetingTest {
     @Test
     void refusalNamesAllDifferences() {
         assertThat(refusal(factsWith("lease", "400 ms", "voters", "1, 2")))
-                .isEqualTo("other configuration: lease is 400 ms there and 500 ms on n1;"
-                        + " voters is 1, 2 there and 1, 2, 3 on n1");
+                .isEqualTo("all nodes must use the same settings: lease is 400 ms on node 2, but 500 ms on node 1;"
+                        + " voters is 1, 2 on node 2, but 1, 2, 3 on node 1");
     }
 
     @Test
@@ -63,10 +63,10 @@ class GreetingTest {
         Map<String, String> tokens = new TreeMap<>(factsWith("safety", "tokens"));
         tokens.remove("lease");
         assertThat(refusal(tokens))
-                .isEqualTo("other configuration: lease is not set there and 500 ms on n1;"
-                        + " safety is tokens there and leased on n1");
+                .isEqualTo("all nodes must use the same settings: lease is not set on node 2, but 500 ms on node 1;"
+                        + " safety is tokens on node 2, but leased on node 1");
         assertThat(refusal(factsWith("new in 2.0", "yes")))
-                .isEqualTo("other configuration: new in 2.0 is yes there and not set on n1");
+                .isEqualTo("all nodes must use the same settings: new in 2.0 is yes on node 2, but not set on node 1");
     }
 
     @Test

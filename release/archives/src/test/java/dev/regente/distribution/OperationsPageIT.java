@@ -206,7 +206,7 @@ class OperationsPageIT {
 
     private void replaceDisk(int id) {
         assertThat(nodes.get(id).run(page.block("A machine is lost for good", 1, "N=" + id)))
-                .contains("done: this disk takes the place of the lost one");
+                .contains("done: this disk has replaced the lost one");
     }
 
     /** Copies the directory as a snapshot of the disk does. */

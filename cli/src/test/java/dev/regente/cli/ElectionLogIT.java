@@ -1,0 +1,150 @@
+package dev.regente.cli;
+
+import static dev.regente.support.Await.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionStartException;
+import dev.regente.election.Safety;
+import dev.regente.election.loop.LogQueue;
+import dev.regente.election.observe.Health;
+import dev.regente.election.tcp.LoopbackPorts;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares what three real nodes log with the files in the resource folder {@code logs}, which show it as a user reads it.
+ *
+ * <p>The order of the lines and the numbers of tokens and terms depend on timing, and are ignored. A busy machine may cause an
+ * extra election, so further lines about leaders are allowed at INFO. Any other line, and so any warning, fails the test.
+ */
+class ElectionLogIT {
+    private static final Pattern LINE = Pattern.compile("\\b(INFO|WARN|ERROR)\\b.*? - (.*)");
+    private static final String CAUSED_BY_LOAD =
+            "INFO Node \\d (is now the leader|is no longer the leader|follows node|has had no leader) .*";
+
+    @TempDir
+    Path directory;
+
+    private final PrintStream standardError = System.err;
+    private final ByteArrayOutputStream log = new ByteArrayOutputStream();
+    private final List<Election> nodes = new ArrayList<>();
+
+    @AfterEach
+    void stopNodes() {
+        nodes.forEach(Election::close);
+        System.setErr(standardError);
+    }
+
+    @Test
+    void startFailoverTransferAndShutdownAreLoggedPlainlyWithoutWarning() throws Exception {
+        System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
+        String peers = LoopbackPorts.peers(3);
+
+        Election three = start(3, peers);
+        assertThat(three.explain().toSentence()).startsWith("No leader: 1 of 3 voters is reachable, and 2 are needed.");
+        assertThat(three.whyMute().orElseThrow()).endsWith("This is normal on a first start");
+        Election one = start(1, peers);
+        awaitLeader(three, one);
+        Election two = start(2, peers);
+        awaitLeader(three, one, two);
+        assertLogged("1-start.txt");
+
+        three.control().isolate(true);
+        awaitLeader(two, one);
+        await(() -> !three.isLeader());
+        three.control().isolate(false);
+        awaitLeader(two, one, three);
+        assertLogged("2-failover.txt");
+
+        await(() -> three.isLeader() || two.handOff(3).join().done());
+        awaitLeader(three, one, two);
+        assertLogged("3-transfer.txt");
+
+        three.close();
+        awaitLeader(two, one);
+        two.close();
+        one.close();
+        assertLogged("4-shutdown.txt");
+    }
+
+    /** Starts a node. Node 1 only votes, so that each step has only one possible winner. */
+    private Election start(int id, String peers) throws ElectionStartException {
+        Election node = Election.builder("logs")
+                .node(id)
+                .peers(peers.replaceFirst(",", "/witness,"))
+                .data(directory.resolve("n" + id))
+                .safety(Safety.LEASED)
+                .timeout(Duration.ofSeconds(2))
+                .lease(Duration.ofSeconds(2))
+                .withoutWarmUp()
+                .build();
+        nodes.add(node);
+        return node.start();
+    }
+
+    /** Waits until the followers follow this leader, and can vote. */
+    private void awaitLeader(Election leader, Election... followers) {
+        for (Election follower : followers) {
+            await(() -> {
+                // a follower may have won an extra election
+                if (follower.isLeader()) {
+                    follower.handOff(number(leader)).join();
+                }
+                return leader.isLeader()
+                        && Health.whyNotReady(follower).isEmpty()
+                        && follower.leadership().term() == leader.leadership().term();
+            });
+        }
+    }
+
+    private static int number(Election node) {
+        return node.config().self().number();
+    }
+
+    /** Compares the lines that were logged since the last call with a file. */
+    private void assertLogged(String file) throws IOException {
+        List<String> expected;
+        try (InputStream in = getClass().getResourceAsStream("logs/" + file)) {
+            expected = new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> !line.startsWith("#"))
+                    .toList();
+        }
+        // a node logs a change of the leader a moment after the change
+        await(
+                () -> loggedLines().containsAll(expected)
+                        || !unexpectedLines(expected).isEmpty(),
+                this::loggedLines);
+        assertThat(unexpectedLines(expected)).as("lines that %s lacks", file).isEmpty();
+        log.reset();
+    }
+
+    private List<String> unexpectedLines(List<String> expected) {
+        return loggedLines().stream()
+                .filter(line -> !expected.contains(line) && !line.matches(CAUSED_BY_LOAD))
+                .toList();
+    }
+
+    private List<String> loggedLines() {
+        LogQueue.SHARED.flush();
+        List<String> lines = new ArrayList<>();
+        Matcher line = LINE.matcher(log.toString(StandardCharsets.UTF_8));
+        while (line.find()) {
+            lines.add(line.group(1) + " " + line.group(2).replaceAll("(token|term) \\d+", "$1 N"));
+        }
+        return lines;
+    }
+}

@@ -1,0 +1,314 @@
+package dev.regente.election.kernel;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Turns an {@link Explanation} into English sentences, for {@link Explanation#toSentence}.
+ *
+ * <p>The keys and reasons that kernels produce are recorded in traces and read by programs, so they cannot change. This
+ * class translates them at the moment when they are shown.
+ */
+final class ExplanationSentences {
+    private static final String NEW_DISK = "a new disk: ";
+    private static final String REPLACE = "'regente node replace'";
+
+    /** The details of an election without a leader that are not an error message of its lease store. */
+    private static final Set<String> ELECTION_DETAILS = Set.of(
+            "lastTerm",
+            "holder",
+            "mayNotLead",
+            "waits",
+            "slower",
+            "clocks",
+            "tooSlow",
+            "onElectedFailed",
+            "callbackStuck");
+
+    private final Explanation explanation;
+
+    ExplanationSentences(Explanation explanation) {
+        this.explanation = explanation;
+    }
+
+    String text() {
+        List<String> sentences = new ArrayList<>(List.of(describeKey()));
+        String nonVoting = value(Explanation.NON_VOTING);
+        // a new node that has too few peers only waits for them, which the first sentence says already
+        if (!nonVoting.isEmpty() && !(nonVoting.startsWith(NEW_DISK) && lacksMajority())) {
+            sentences.add(describeNonVoting(nonVoting));
+        }
+        addIfPresent(sentences, "It cannot be elected again: ", describeReason(value("mayNotLeadAgain")));
+        addIfPresent(sentences, "It is not a candidate: ", describeReason(value("mayNotLead")));
+        addIfPresent(sentences, "It is not a candidate yet: ", value("waits"));
+        addIfPresent(sentences, "Unavailable: ", describeMissingPeers());
+        addIfPresent(sentences, "", value("tooSlow"));
+        addIfPresent(sentences, "", value("clocks"));
+        addIfPresent(sentences, "Its last onElected callback failed: ", value("onElectedFailed"));
+        addIfPresent(sentences, "A callback is stuck: ", value("callbackStuck"));
+        return String.join(
+                " ", sentences.stream().map(ExplanationSentences::punctuate).toList());
+    }
+
+    private String describeKey() {
+        return switch (explanation.key()) {
+            case "leads" -> "This node is the leader (token " + value("token") + ")";
+            case "follows" -> "This node follows " + node("leader") + " (term " + value("term") + ")";
+            case Explanation.NO_LEADER -> "No leader: " + describeWhyNoLeader();
+            case "classic" ->
+                (value("leader").equals("none") ? "No leader is known" : "The leader is " + node("leader"))
+                        + ". The safety level classic does not prevent two leaders";
+            case "runs" -> "This node is running. Open elections: " + value("elections");
+            case "no-member-any-more" -> "This node was removed from the cluster. The voters are now " + node("voters");
+            case Explanation.NOT_STARTED -> "This node has not been started";
+            case Explanation.STOPPED ->
+                value("reason").isEmpty() || value("reason").equals("closed")
+                        ? "This node has been shut down"
+                        : "This node has stopped: " + value("reason");
+            case Explanation.HALTED ->
+                "This node has left the election because it cannot write to its disk. Fix the disk, and restart the node";
+            case Explanation.DOES_NOT_ANSWER ->
+                "The election thread of this node did not answer within a second. It is blocked or out of memory";
+            case Explanation.CALLBACK_STUCK -> "The application has missed a change of leadership. Restart the process";
+            default -> describeStep();
+        };
+    }
+
+    /** Describes a single step of the protocol, as opposed to the state of an election. */
+    private String describeStep() {
+        String reason = describeReason(value("reason"));
+        return switch (explanation.key()) {
+            case Explanation.NON_VOTING -> describeNonVoting(value("reason"));
+            case Explanation.NOTHING_TO_REPLACE ->
+                "The data directory is in use already, so there is nothing to replace";
+            case Explanation.STALE_DISK ->
+                "This node stops voting: " + node("shownBy") + " has a newer list of members than its data directory";
+            case Explanation.OTHER_HISTORY ->
+                "Ignoring " + node("of") + ", which belongs to another cluster: " + reason;
+            case "cannot-stand" -> "This node is not a candidate: " + reason;
+            case "backs-off" -> "No leader yet: " + reason + ". Trying again within " + value("mostMillis") + " ms";
+            case "campaign-failed" -> "This node was not elected: " + reason;
+            case "pre-check-no" ->
+                "Told " + node("to") + " not to start an election: "
+                        + (value("leader").matches("n[0-9]+")
+                                ? node("leader") + " is the leader"
+                                : value("listening").equals("true")
+                                        ? "this node has just started, and is listening for a leader"
+                                        : "this node cannot support one now");
+            case "refused-vote" -> "Refused to vote for " + node("from") + otherDetails("from");
+            case "refused-heartbeat" -> "Refused a heartbeat of " + node("from") + otherDetails("from");
+            case "waits-for-barrier" -> "Waiting " + value("remainingMillis") + " ms for the previous lease to expire";
+            case "gives-way" -> "Letting " + node("to") + " finish its election first";
+            case "asks-for-the-lead" -> "Asking " + node("leader") + " to transfer leadership to this node";
+            case "does-not-ask-for-the-lead" ->
+                "This node is the preferred leader, but does not take over yet: " + reason;
+            case "lead-not-given" -> node("by") + " refused to transfer leadership: " + reason;
+            case "keeps-the-lead" -> "Leadership was not transferred: " + reason;
+            case "renews" -> "Asking for a new token, because a follower has voted in term " + value("above");
+            case "replaced" -> "Accepted the new data directory of " + node("node");
+            case "ignored-stranger" -> "Ignoring " + node("from") + ", whose data directory was wiped or replaced";
+            case "ignored-earlier-life" -> "Ignored a message that " + node("from") + " sent before it restarted";
+            case "ignored-while-starting" ->
+                "Ignored a message of " + node("from") + ", because this node is still starting";
+            case "register-silent" -> "The lease store does not answer";
+            case "members" -> "The voters are " + node("voters");
+            case "http" -> "The HTTP endpoint is at " + value("address") + " (try /explain)";
+            default -> explanation.key().replace('-', ' ') + otherDetails("");
+        };
+    }
+
+    private String describeWhyNoLeader() {
+        if (lacksMajority()) {
+            return value("reachable") + " of " + value("voters") + " voters "
+                    + (value("reachable").equals("1") ? "is" : "are") + " reachable, and " + value("needed")
+                    + (value("needed").equals("1") ? " is" : " are") + " needed";
+        } else if (has("won")) {
+            return "this node has won term " + value("won") + ", and is waiting for the voters to confirm it";
+        } else if (has("campaign")) {
+            return "this node is asking for votes in term " + value("campaign");
+        } else if (has("heard")) {
+            return "this node has just started, and is listening for a leader";
+        } else if (value("waitingFor").equals("better nodes")) {
+            return "this node lets nodes of higher priority try first";
+        }
+        String notCandidate = "cannot-stand, reason=";
+        if (value("because").startsWith(notCandidate)) {
+            return "this node is not a candidate, because "
+                    + describeReason(value("because").substring(notCandidate.length()));
+        } else if (has("voters") || has("because") || has(Explanation.NON_VOTING)) {
+            return "no node has been elected yet";
+        }
+        return describeLeaseStore();
+    }
+
+    /** Returns the error of the lease store, which is the detail that has the name of the store. */
+    private String describeLeaseStore() {
+        String text = has("holder")
+                ? "the lease record is new or was changed by another program, so this node waits for one lease"
+                : "no node holds the lease yet";
+        for (Explanation.Detail detail : explanation.details()) {
+            if (!ELECTION_DETAILS.contains(detail.name()) && !isPeer(detail)) {
+                text = detail.value().startsWith("has ")
+                        ? "the " + detail.name().replace('-', ' ') + " " + detail.value()
+                        : detail.value();
+            }
+        }
+        return text;
+    }
+
+    private boolean lacksMajority() {
+        return value("reachable").matches("[0-9]{1,9}")
+                && value("needed").matches("[0-9]{1,9}")
+                && Integer.parseInt(value("reachable")) < Integer.parseInt(value("needed"));
+    }
+
+    private String describeMissingPeers() {
+        List<String> missing = new ArrayList<>();
+        for (Explanation.Detail detail : explanation.details()) {
+            if (isPeer(detail) && !detail.value().equals("connected")) {
+                missing.add(spellOutNodes(detail.name()) + " (" + detail.value() + ")");
+            }
+        }
+        return String.join(", ", missing);
+    }
+
+    private static boolean isPeer(Explanation.Detail detail) {
+        return detail.name().matches("n[0-9]+");
+    }
+
+    private static String describeNonVoting(String reason) {
+        return (reason.startsWith(NEW_DISK) ? "This node cannot vote yet: " : "This node cannot vote: ")
+                + describeReason(reason);
+    }
+
+    /** Translates a reason that a kernel gives. Any other text, such as a reason of the application, is unchanged. */
+    private static String describeReason(String reason) {
+        return switch (reason) {
+            case "witness" -> "it is a witness, which only votes";
+            case "observer" -> "it is an observer";
+            case "stepped-down" -> "it has stepped down for a while";
+            case "storage-failed" -> "it cannot write to its disk";
+            case "deadline" -> "too few votes arrived in time";
+            case "does-not-lead", "does-not-lead-that-term" -> "the node that was asked is not the leader";
+            case "nobody-to-hand-over-to" -> "no other node can take over";
+            case "another-hand-off-runs" -> "another transfer is in progress";
+            case "not-another-node" -> "the target is not another member of the cluster";
+            case "not-heard-lately" -> "the target has not answered recently";
+            case "says-that-it-cannot-lead" -> "the target is not eligible";
+            default -> translatePattern(reason);
+        };
+    }
+
+    private static String translatePattern(String reason) {
+        String[][] translations = {
+            {"not-eligible: (.*)", "its application reports: $1"},
+            {
+                "(?:pre-check|lap): (\\d+) of (\\d+) needed said yes",
+                "an election needs $2 voters, and $1 agreed to hold one"
+            },
+            {
+                NEW_DISK + "waits to hear whether (.*) knew another one",
+                "its data directory is new, and it is waiting to hear from $1. This is normal on a first start"
+            },
+            {
+                "another disk was node \\d+ before \\(known to (.*)\\): .*",
+                "its data directory was wiped or replaced (the old one is known to $1). Restore the old directory, or run "
+                        + REPLACE + " on this node"
+            },
+            {
+                "its data directory returned from a copy .* records of (\\[.*]);.*",
+                "its data directory was restored from a copy, and may lack recent votes. It is waiting to hear from $1."
+                        + " If a node is lost for good, replace that node"
+            },
+            {
+                "its disk is stale: .* and (n\\d+) has later members.* up to (\\d+)\\..*",
+                "its data directory is stale. It was old or empty when the node started, and $1 has a newer list of"
+                        + " members. Writes that this node has accepted since then, with tokens up to $2, exist only here."
+                        + " Save them, move the data directory away, and run " + REPLACE
+            },
+            {
+                "replaces a lost disk, and its peers list it as (.*?): .*",
+                "it is replacing a lost disk, but --peers lists it as $1, so it is waiting for a member to connect. If none"
+                        + " does, give the current members in --peers. To restart a cluster of one node, use an empty"
+                        + " directory without 'replace'"
+            },
+            {
+                "replaces a lost disk: waits for the records of (.*), which are lost too.*",
+                "it is replacing a lost disk, but the disks of $1 are lost too, so some votes may be unknown. To accept"
+                        + " that risk, run 'regente node replace --force' on one of these nodes"
+            },
+            {
+                "replaces a lost disk: waits for the records of (.*); (.*) has a new disk too.*",
+                "it is replacing a lost disk, and is waiting to hear from $1. Run " + REPLACE
+                        + " also on $2, where the disk is new too"
+            },
+            {
+                "replaces a lost disk: waits for the records of (.*)",
+                "it is replacing a lost disk, and is waiting to hear from $1"
+            },
+            {
+                "it has no disk, so it waits one lease after its start: (\\d+) ms more",
+                "it stores no votes, so it waits for one lease after each start ($1 ms left)"
+            },
+        };
+        for (String[] translation : translations) {
+            Matcher matcher = Pattern.compile(translation[0]).matcher(reason);
+            if (matcher.matches()) {
+                return spellOutNodes(matcher.replaceFirst(translation[1]));
+            }
+        }
+        return reason;
+    }
+
+    /** Replaces {@code n2} with "node 2", and {@code [n2, n3]} with "nodes 2 and 3". */
+    private static String spellOutNodes(String text) {
+        Matcher lists = Pattern.compile("\\[n\\d+(, n\\d+)*]|^n\\d+$|(?<= )n\\d+(?= has )")
+                .matcher(text);
+        StringBuilder result = new StringBuilder();
+        int end = 0;
+        while (lists.find()) {
+            String numbers = lists.group().replaceAll("[\\[\\]n]", "").replaceFirst(", (\\d+)$", " and $1");
+            result.append(text, end, lists.start())
+                    .append(numbers.contains(" ") ? "nodes " : "node ")
+                    .append(numbers);
+            end = lists.end();
+        }
+        return result.append(text.substring(end)).toString();
+    }
+
+    /** Lists all details but one in parentheses; returns an empty text if there are no others. */
+    private String otherDetails(String omitted) {
+        List<String> others = explanation.details().stream()
+                .filter(detail -> !detail.name().equals(omitted))
+                .map(detail -> detail.name() + ": " + spellOutNodes(detail.value()))
+                .toList();
+        return others.isEmpty() ? "" : " (" + String.join(", ", others) + ")";
+    }
+
+    private static void addIfPresent(List<String> sentences, String introduction, String text) {
+        if (!text.isEmpty()) {
+            sentences.add(introduction + text);
+        }
+    }
+
+    private static String punctuate(String text) {
+        return text.isEmpty()
+                ? text
+                : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+    }
+
+    private boolean has(String name) {
+        return explanation.detail(name).isPresent();
+    }
+
+    private String value(String name) {
+        return explanation.detail(name).orElse("");
+    }
+
+    private String node(String name) {
+        return spellOutNodes(value(name));
+    }
+}
