@@ -188,7 +188,8 @@ public final class Direction {
     /**
      * A decision about the next bytes.
      *
-     * @param action what happens to the bytes; with {@link Action#RESET} they are forwarded before the connection is reset
+     * @param action what happens to the bytes; with {@link Action#RESET} they are forwarded before the connection is
+     *     reset
      * @param bytes how many of the offered bytes the decision covers
      * @param pauseNanos how long the bytes after them have to wait
      */

@@ -11,10 +11,11 @@ import java.util.Optional;
  * is granted to:
  *
  * <ul>
- * <li>anyone with the booking's code, which is given to the client that made the booking;
- * <li>anyone with the CPF's password, if the booking was made with that password or one connection has presented both
- * the code and the password. A stranger who sets the first password therefore sees none of the patient's bookings;
- * <li>anyone with the CPF's password, for all bookings, if the reception set it after checking the patient's ID;
+ *   <li>anyone with the booking's code, which is given to the client that made the booking;
+ *   <li>anyone with the CPF's password, if the booking was made with that password or one connection has presented both
+ *       the code and the password. A stranger who sets the first password therefore sees none of the patient's
+ *       bookings;
+ *   <li>anyone with the CPF's password, for all bookings, if the reception set it after checking the patient's ID;
  *   <li>the staff.
  * </ul>
  *
