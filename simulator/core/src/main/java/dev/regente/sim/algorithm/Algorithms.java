@@ -183,8 +183,9 @@ public final class Algorithms {
                         KernelClasses.class, KernelClasses.class.getClassLoader())
                 .iterator();
         if (!providers.hasNext()) {
-            throw new ScenarioException((algorithm.startsWith(PROCESS_PREFIX) ? "programs" : "classes")
-                    + " of your own cannot be run here (cluster.algorithm)");
+            throw new ScenarioException(
+                    "cluster.algorithm names your own " + (algorithm.startsWith(PROCESS_PREFIX) ? "program" : "class")
+                            + ", which cannot be run here; run the scenario on the command line with regente sim run");
         }
         String name = algorithm.substring(algorithm.indexOf(':') + 1).strip();
         KernelClasses kernels = providers.next();

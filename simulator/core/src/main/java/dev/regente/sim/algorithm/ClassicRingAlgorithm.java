@@ -80,8 +80,9 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
         Scenario.Cluster cluster = scenario.cluster();
         boolean oracle = cluster.detector().oracle();
         if (oracle && cluster.heartbeatNanos() == 0) {
-            throw new ScenarioException(name + " without failure detector (cluster.heartbeat: off) has no use for"
-                    + " cluster.detector; give it a heartbeat");
+            throw new ScenarioException(
+                    name
+                            + " ignores cluster.detector when cluster.heartbeat is off; set a heartbeat, or remove cluster.detector");
         }
         boolean faultFree = isFaultFree(scenario);
         Map<NodeId, NodeId> successors = new TreeMap<>();

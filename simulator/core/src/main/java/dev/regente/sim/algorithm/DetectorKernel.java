@@ -36,7 +36,8 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
     /** Connects the kernel of this node, which is of level {@code classic}, to the oracle of this cluster. */
     DetectorKernel(Kernel<ElectionMessage> algorithm, NodeId node, Scenario.Cluster cluster) {
         if (!(algorithm instanceof ClassicBully) && !(algorithm instanceof ClassicRing)) {
-            throw new IllegalArgumentException(algorithm.getClass() + " is no kernel of level classic");
+            throw new IllegalArgumentException(
+                    "expected a ClassicBully or ClassicRing kernel, but got " + algorithm.getClass());
         }
         this.algorithm = algorithm;
         this.higher =

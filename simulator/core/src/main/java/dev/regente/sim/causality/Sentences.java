@@ -35,14 +35,18 @@ final class Sentences {
             case DROPPED ->
                 content(o.messageType(), o.message()) + " from " + o.from() + " to " + o.node() + " is lost: "
                         + o.detail();
-            case TIMER -> who + "waited long enough: timer " + ((Event.TimerFired<?>) event).timer();
-            case DURABLE -> who + "has its write on disk";
+            case TIMER -> who + "is woken by timer " + ((Event.TimerFired<?>) event).timer();
+            case DURABLE -> who + "is told that its write is on disk";
             case PERSIST_FAILED -> who + "is told that its write failed";
-            case LINK_UP -> who + "is connected with " + ((Event.LinkUp<?>) event).peer();
-            case LINK_DOWN -> who + "sees its connection with " + ((Event.LinkDown<?>) event).peer() + " break";
+            case LINK_UP -> who + "connects to " + ((Event.LinkUp<?>) event).peer();
+            case LINK_DOWN -> who + "loses its connection to " + ((Event.LinkDown<?>) event).peer();
             case ASKED ->
-                who + "is asked for " + brief(((Event.Asked<?>) event).ask().toString());
-            case CRASHED, PAUSED, RESUMED, DISK, NODE -> who + o.detail();
+                who + "receives the request "
+                        + brief(((Event.Asked<?>) event).ask().toString());
+            // These two details are part of the fingerprint, so they can be reworded only here.
+            case PAUSED -> who + o.detail().replace("stands still", "is paused");
+            case RESUMED -> who + "resumes";
+            case CRASHED, DISK, NODE -> who + o.detail();
             case NETWORK -> "the network: " + o.detail();
         };
     }
@@ -65,13 +69,14 @@ final class Sentences {
                 .append(" to ")
                 .append(whom)
                 .append(what.fate()));
-        o.written().stream().map(Occurrence.Written::store).distinct().forEach(store -> text.append("; writes ")
+        o.written().stream().map(Occurrence.Written::store).distinct().forEach(store -> text.append(
+                        "; writes to the store ")
                 .append(store));
         List<String> notices = o.notices().stream()
                 .filter(routineNotice.negate())
                 .map(notice -> brief(notice.toString()))
                 .toList();
-        text.append(notices.isEmpty() ? "" : "; makes known " + String.join(", ", notices));
+        text.append(notices.isEmpty() ? "" : "; publishes " + String.join(", ", notices));
         o.explanations().forEach(why -> text.append("; says \"").append(why).append('"'));
         if (o.failure() != null) {
             text.append("; stops: ").append(o.failure().getMessage());
@@ -82,10 +87,10 @@ final class Sentences {
     private static String fate(Occurrence.Fate fate) {
         return switch (fate) {
             case LOST -> ", which is lost";
-            case CUT -> ", which meets a cut link";
+            case CUT -> ", which is lost because the link is cut";
             case DOUBLED -> ", which arrives twice";
             case STRAGGLES, DELAYED -> ", which will be late";
-            case HELD -> ", which is held";
+            case HELD -> ", which is held back";
             case CORRUPTED -> ", which arrives damaged";
             case ON_ITS_WAY -> "";
         };

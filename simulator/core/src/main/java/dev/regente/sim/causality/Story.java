@@ -157,7 +157,7 @@ public final class Story implements Checker {
                 String sentence = each.what() + each.effects();
                 Integer number = said.putIfAbsent(TIMES.matcher(sentence).replaceAll(""), said.size() + 1);
                 if (number != null && event != end) {
-                    routine.merge("again " + number, 1, (a, b) -> a + b);
+                    routine.merge("repeat of step " + number, 1, (a, b) -> a + b);
                 } else {
                     addRoutine(routine, lines);
                     Line line = new Line(event, sentence);
@@ -171,7 +171,7 @@ public final class Story implements Checker {
 
     private static void addRoutine(Map<String, Integer> routine, List<Line> lines) {
         if (!routine.isEmpty()) {
-            lines.add(new Line(-1, "as usual: " + counted(routine)));
+            lines.add(new Line(-1, "routine events: " + counted(routine)));
             routine.clear();
         }
     }

@@ -173,7 +173,8 @@ public final class Choices {
         public long between(long lo, long hi) {
             long size = hi - lo + 1;
             if (hi < lo || size <= 0) {
-                throw new IllegalArgumentException("no choice " + label + " between " + lo + " and " + hi);
+                throw new IllegalArgumentException("cannot choose a value for " + label + ": the range from " + lo
+                        + " to " + hi + " is empty or too large");
             }
             if (size == 1) {
                 return lo;
@@ -246,7 +247,7 @@ public final class Choices {
                 return -1;
             }
             if (cursor >= script.size()) {
-                diverge("the recording ends, and " + label + " is asked");
+                diverge("the recording ends, but the run needs another choice for " + label);
                 return -1;
             }
             long offset = script.offset(cursor);
@@ -255,12 +256,13 @@ public final class Choices {
                 return offset % size;
             }
             if (script.labelAt(cursor) != scriptLabel) {
-                diverge("the recording has " + script.labels.get(script.labelAt(cursor)) + ", but " + label
-                        + " is asked");
+                diverge("the recording has a choice for " + script.labels.get(script.labelAt(cursor))
+                        + ", but the run needs one for " + label);
                 return -1;
             }
             if (offset >= size) {
-                diverge("the recording has " + offset + " for " + label + ", which now has " + size + " values");
+                diverge("the recorded value " + offset + " for " + label + " is out of range: there are now only "
+                        + size + " possible values");
                 return -1;
             }
             cursor++;

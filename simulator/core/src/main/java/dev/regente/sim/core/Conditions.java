@@ -108,7 +108,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             check("straggle", stragglePpm);
             check("corrupt", corruptPpm);
             if ((long) lossPpm + duplicatePpm + stragglePpm > ALWAYS) {
-                throw new IllegalArgumentException("loss, duplicate and straggle together exceed 100 %");
+                throw new IllegalArgumentException(
+                        "the probabilities loss, duplicate and straggle must not add up to more than 100 %");
             }
         }
 
@@ -156,7 +157,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
 
         private static void check(String name, int ppm) {
             if (ppm < 0 || ppm > ALWAYS) {
-                throw new IllegalArgumentException(name + " is from 0 % to 100 %, not " + ppm + " ppm");
+                throw new IllegalArgumentException(name + " must be between 0 % and 100 %, not " + ppm + " ppm");
             }
         }
     }
@@ -176,7 +177,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
         public Clocks {
             if (driftPpb < 0 || driftPpb >= 100_000_000 || skewNanos < 0) {
                 throw new IllegalArgumentException(
-                        "drift is from 0 to 100000 ppm (not included), skew is not negative");
+                        "clock drift must be at least 0 and below 10 %, and skew must not be negative; got a drift of "
+                                + driftPpb + " ppb and a skew of " + skewNanos + " ns");
             }
         }
     }
@@ -209,7 +211,8 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             throw new IllegalArgumentException("a simulation needs at least one node");
         }
         if (!new HashSet<>(nodes).containsAll(down)) {
-            throw new IllegalArgumentException("down names a node that does not exist: " + down + " of " + nodes);
+            throw new IllegalArgumentException("the list of nodes that are down, " + down
+                    + ", names a node that does not exist; the nodes are " + nodes);
         }
     }
 

@@ -25,13 +25,14 @@ public record Fingerprint(long high, long low) {
         for (int i = 0; i < letters.length(); i++) {
             int at = INGREDIENTS.indexOf(letters.charAt(i));
             if (at < 0) {
-                throw new IllegalArgumentException("a fingerprint's ingredients are some of " + INGREDIENTS
-                        + " (time, node, kind, message, effects, state), not " + letters);
+                throw new IllegalArgumentException("invalid fingerprint ingredients \"" + letters
+                        + "\"; use letters from " + INGREDIENTS + " (time, node, kind, message, effects, state)");
             }
             set |= 1 << at;
         }
         if (set == 0) {
-            throw new IllegalArgumentException("a fingerprint needs at least one of " + INGREDIENTS);
+            throw new IllegalArgumentException("no fingerprint ingredients were given; use at least one of the letters "
+                    + INGREDIENTS + " (time, node, kind, message, effects, state)");
         }
         return set;
     }
@@ -39,7 +40,7 @@ public record Fingerprint(long high, long low) {
     /** Parses the result of {@link #toString}. */
     public static Fingerprint parse(String text) {
         if (!text.matches("[0-9a-f]{32}")) {
-            throw new IllegalArgumentException("a fingerprint has 32 hexadecimal digits, not " + text);
+            throw new IllegalArgumentException("a fingerprint must have 32 hexadecimal digits, not " + text);
         }
         return new Fingerprint(half(text, 0), half(text, 16));
     }

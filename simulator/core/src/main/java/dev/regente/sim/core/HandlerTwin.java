@@ -43,8 +43,9 @@ final class HandlerTwin {
 
     HandlerTwin(Engine simulation, int ppm, Program program) {
         if (ppm < 0 || ppm > MAX_PPM) {
-            throw new IllegalArgumentException("at most " + MAX_PPM + " ppm of the events can be handled twice, not "
-                    + ppm + ": otherwise fields that are not saved are not found");
+            throw new IllegalArgumentException(
+                    "the share of events that are handled twice must be between 0 and " + MAX_PPM + " ppm, not " + ppm
+                            + "; with a larger share, fields that save() omits would go undetected");
         }
         this.simulation = simulation;
         this.ppm = ppm;

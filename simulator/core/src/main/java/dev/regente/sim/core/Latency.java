@@ -28,7 +28,8 @@ public sealed interface Latency {
         /** Rejects an empty range and negative times. */
         public Uniform {
             if (loNanos < 0 || hiNanos < loNanos) {
-                throw new IllegalArgumentException("no latency from " + loNanos + " to " + hiNanos + " ns");
+                throw new IllegalArgumentException("invalid uniform latency from " + loNanos + " to " + hiNanos
+                        + " ns: the minimum must not be negative or greater than the maximum");
             }
         }
 
@@ -58,7 +59,8 @@ public sealed interface Latency {
         /** Rejects negative times. */
         public Exponential {
             if (meanNanos < 0) {
-                throw new IllegalArgumentException("no latency with the mean " + meanNanos + " ns");
+                throw new IllegalArgumentException(
+                        "the mean of an exponential latency must not be negative, but is " + meanNanos + " ns");
             }
         }
 
@@ -86,7 +88,8 @@ public sealed interface Latency {
         public Lognormal {
             if (medianNanos <= 0 || p99Nanos < medianNanos) {
                 throw new IllegalArgumentException(
-                        "no latency with the median " + medianNanos + " ns and the p99 " + p99Nanos + " ns");
+                        "invalid lognormal latency with median " + medianNanos + " ns and p99 " + p99Nanos
+                                + " ns: the median must be greater than 0, and p99 at least the median");
             }
         }
 
@@ -107,8 +110,8 @@ public sealed interface Latency {
         /** Rejects negative times. */
         public Normal {
             if (meanNanos < 0 || deviationNanos < 0) {
-                throw new IllegalArgumentException(
-                        "no latency with the mean " + meanNanos + " ns and the deviation " + deviationNanos + " ns");
+                throw new IllegalArgumentException("invalid normal latency with mean " + meanNanos
+                        + " ns and deviation " + deviationNanos + " ns: neither may be negative");
             }
         }
 
@@ -133,8 +136,9 @@ public sealed interface Latency {
         /** Rejects negative times, and shapes without a mean. */
         public Pareto {
             if (leastNanos < 0 || !(shape > 1 && shape <= 1_000)) {
-                throw new IllegalArgumentException("no latency of at least " + leastNanos + " ns with the shape "
-                        + shape + "; a shape is more than 1 and at most 1000");
+                throw new IllegalArgumentException(
+                        "invalid Pareto latency with minimum " + leastNanos + " ns and shape " + shape
+                                + ": the shape must be greater than 1 and at most 1000, and the minimum must not be negative");
             }
         }
 
@@ -164,7 +168,8 @@ public sealed interface Latency {
         public Measured {
             nanos = List.copyOf(nanos);
             if (nanos.isEmpty() || nanos.stream().anyMatch(each -> each < 0)) {
-                throw new IllegalArgumentException("measured latencies are one or more times, none negative");
+                throw new IllegalArgumentException(
+                        "a measured latency needs at least one duration, and none may be negative");
             }
         }
 

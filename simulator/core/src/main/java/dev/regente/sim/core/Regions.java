@@ -50,7 +50,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
             for (String name : List.of(route.from(), route.to())) {
                 if (!names.contains(name)) {
                     throw new IllegalArgumentException(
-                            "between names the region \"" + name + "\", which is none of " + names);
+                            "network.between names the unknown region \"" + name + "\"; the regions are " + names);
                 }
             }
         }
@@ -62,7 +62,8 @@ public record Regions(List<Region> regions, List<Route> latencies) {
                 if (found > 1 || (found == 0 && !from.equals(to))) {
                     throw new IllegalArgumentException(
                             (found == 0 ? "there is no latency" : "there are " + found + " latencies") + " from " + from
-                                    + " to " + to + "; between needs one, like { " + from + "--" + to + ": 40ms }");
+                                    + " to " + to + "; network.between needs exactly one, like { " + from + "--" + to
+                                    + ": 40ms }");
                 }
             }
         }

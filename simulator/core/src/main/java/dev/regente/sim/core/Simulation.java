@@ -66,7 +66,7 @@ public final class Simulation implements World {
      */
     public Simulation ingredients(String letters) {
         if (engine.events > 0) {
-            throw new IllegalStateException("the run has begun");
+            throw new IllegalStateException("ingredients() must be called before the first event of the run");
         }
         engine.fingerprint = new Fingerprint.Rolling(Fingerprint.ingredients(letters));
         return this;
@@ -132,7 +132,8 @@ public final class Simulation implements World {
      */
     public boolean settle(Predicate<World> condition, long mostNanos) {
         if (engine.events > 0 || !engine.checkers.isEmpty()) {
-            throw new IllegalStateException("the run has begun, or somebody watches it");
+            throw new IllegalStateException(
+                    "settle() must be called before the first event and before any checker is added");
         }
         engine.network = Conditions.Network.CALM;
         engine.fingerprint = new Fingerprint.Rolling(0); // the fingerprint begins at time zero
@@ -517,7 +518,7 @@ public final class Simulation implements World {
     public Kernel<?> kernel(NodeId id, String part) {
         PartHost<?> found = engine.nodes.existing(id).part(part);
         if (found == null) {
-            throw new IllegalArgumentException("no part " + part + " on " + id);
+            throw new IllegalArgumentException("node " + id + " has no kernel named \"" + part + "\"");
         }
         return found.kernel;
     }

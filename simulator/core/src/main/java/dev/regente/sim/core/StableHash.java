@@ -130,8 +130,8 @@ public final class StableHash {
             name = Objects.requireNonNullElse(each.formerName(type), name);
         }
         if (reader == null) {
-            throw new IllegalStateException("nothing here reads the records of " + type.getName()
-                    + ": add the artifact simulator to the class path");
+            throw new IllegalStateException("cannot hash the record " + type.getName()
+                    + ", because no RecordReader supports it; add the Maven artifact \"simulator\" to the class path");
         }
         Shape shape = new Shape(ofText(name), reader);
         Map<Class<?>, Shape> more = new HashMap<>(shapes);

@@ -49,8 +49,8 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
                 while (shorterSide(more) < SHORTEST) {
                     more++;
                 }
-                throw new IllegalArgumentException("a torus has sides of at least " + SHORTEST + " nodes, which " + size
-                        + " nodes cannot form; take " + (less > 0 ? less + " or " : "") + more);
+                throw new IllegalArgumentException(size + " nodes cannot form a torus, which needs at least " + SHORTEST
+                        + " full rows and columns; use " + (less > 0 ? less + " or " : "") + more + " nodes");
             }
             int columns = size / rows;
             int[] ends = new int[4 * size];
@@ -83,8 +83,8 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
         public Graph among(List<NodeId> nodes, long seed) {
             int size = nodes.size();
             if (degree >= size && size > 1) {
-                throw new IllegalArgumentException(
-                        "each of " + size + " nodes has at most " + (size - 1) + " neighbours, not " + degree);
+                throw new IllegalArgumentException("in a cluster of " + size + " nodes, a node can have at most "
+                        + (size - 1) + " neighbours, not " + degree);
             }
             Choices.Stream draw = Choices.unrecorded(seed).stream("topology");
             int[] order = new int[size];
@@ -132,9 +132,9 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
             Graph graph = new Graph(nodes.size(), ends);
             int apart = graph.unreachable();
             if (apart >= 0) {
-                throw new IllegalArgumentException(
-                        "no path leads from node " + nodes.get(0).number() + " to node "
-                                + nodes.get(apart).number() + "; add a link, or leave out nodes without links");
+                throw new IllegalArgumentException("the topology is not connected: no path leads from node "
+                        + nodes.get(0).number() + " to node " + nodes.get(apart).number()
+                        + "; add a link, or leave out nodes without links");
             }
             return graph;
         }
@@ -142,8 +142,8 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
         private static int place(NodeId node, Map<NodeId, Integer> places) {
             Integer place = places.get(node);
             if (place == null) {
-                throw new IllegalArgumentException("a link names node " + node.number() + ", which is none of the "
-                        + places.size() + " nodes of the cluster; give their number in cluster.nodes");
+                throw new IllegalArgumentException("a link names node " + node.number() + ", which is not among the "
+                        + places.size() + " nodes of the cluster; correct the link, or set cluster.nodes");
             }
             return place;
         }

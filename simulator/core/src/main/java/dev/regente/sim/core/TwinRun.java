@@ -18,9 +18,10 @@ public final class TwinRun {
     public record Difference(long index, String one, String other, String stream) {
         @Override
         public String toString() {
-            return "the same run came out differently from event " + index + " on:\n  " + one + "\n  " + other
-                    + "\nthe last choice was asked by " + stream
-                    + "\nLook for a clock, randomness, a hash map's order or static state in the kernel.";
+            return "two runs with the same scenario and seed differ from event " + index + " on:\n  first run:  " + one
+                    + "\n  second run: " + other
+                    + "\nthe last random choice before the difference was for " + stream
+                    + "\nCheck whether the kernel reads a clock, draws random numbers, iterates over a hash map or keeps static state.";
         }
     }
 
@@ -46,7 +47,7 @@ public final class TwinRun {
                 String there = otherMore ? last(other) : "(ended)";
                 if (here.equals(there)) {
                     there = there
-                            + " (the same to the eye: the state as it was then, written content or a choice differs)";
+                            + " (the lines look alike: the difference is in an earlier state, in data written to disk or in a random choice)";
                 }
                 return Optional.of(new Difference(
                         one.last().index(), here, there, one.choices().lastAsked()));

@@ -19,14 +19,15 @@ public final class HeartbeatSystem implements SystemUnderTest {
 
     @Override
     public String description() {
-        return "heartbeats of all nodes to the first one, no election: for measuring the engine";
+        return "all nodes send heartbeats to the first node, without an election; for benchmarks of the simulator";
     }
 
     @Override
     public SystemRun open(Scenario scenario) {
         long interval = scenario.cluster().heartbeatNanos();
         if (interval == 0) {
-            throw new ScenarioException("system heartbeats needs cluster.heartbeat, which is off");
+            throw new ScenarioException(
+                    "the system \"heartbeats\" cannot run while cluster.heartbeat is off; set it, for example to 100ms");
         }
         NodeId first = scenario.cluster().ids().get(0);
         Program program = program(first, interval);

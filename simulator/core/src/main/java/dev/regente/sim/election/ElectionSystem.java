@@ -73,7 +73,8 @@ public final class ElectionSystem implements SystemUnderTest {
             Nomination.named(cluster.algorithm());
         }
         if (cluster.heartbeatNanos() == 0) {
-            throw new ScenarioException("system election needs cluster.heartbeat, which is off");
+            throw new ScenarioException(
+                    "this algorithm needs heartbeats, but cluster.heartbeat is off; set it, for example to 100ms");
         }
         // the candidates of a register introduce themselves
         Roster members = hasRegister
@@ -116,7 +117,7 @@ public final class ElectionSystem implements SystemUnderTest {
             int found = names.indexOf(name);
             if (found < 0) {
                 throw new ScenarioException(
-                        "there is no rule \"" + name + "\" (cluster.without); there is " + String.join(", ", names));
+                        "unknown rule \"" + name + "\" in cluster.without; known rules: " + String.join(", ", names));
             }
             rules.add(type.getEnumConstants()[found]);
         }

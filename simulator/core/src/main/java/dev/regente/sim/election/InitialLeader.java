@@ -30,9 +30,10 @@ final class InitialLeader {
             makeOthersEligible(s, false);
         });
         if (!simulation.settle(world -> settled(simulation), MOST_NANOS)) {
-            throw new ScenarioException("cluster.initial-leader " + chosen.number() + " cannot be elected, with "
-                    + down(cluster.down()) + " of " + cluster.ids().size()
-                    + " nodes down and these times, not even in a calm network");
+            throw new ScenarioException("cluster.initial-leader " + chosen.number()
+                    + " cannot be elected before the run, even in a network without faults (" + down(cluster.down())
+                    + " of " + cluster.ids().size()
+                    + " nodes down); keep a majority of the nodes up, and check the heartbeat, timeout and lease");
         }
         if (cluster.down().contains(chosen)) {
             simulation.at(0, s -> s.crash(chosen, false));

@@ -76,8 +76,8 @@ final class LibraryRun implements SystemRun {
 
     private Program withRegister() {
         if (safety == SafetyLevel.CLASSIC || cluster.ids().size() < 2) {
-            throw new ScenarioException("the algorithm database has the levels tokens and leased (cluster.safety), and"
-                    + " at least two nodes: the last one is the database");
+            throw new ScenarioException(
+                    "the algorithm \"database\" needs cluster.safety tokens or leased, and at least two nodes, because the last node simulates the database");
         }
         return new RegisterProgram(
                 node -> ElectionSystem.settings(scenario, node),
@@ -249,8 +249,9 @@ final class LibraryRun implements SystemRun {
             case "none", "register" -> {}
             case "commands" -> scheduleCommand(simulation);
             default ->
-                throw new ScenarioException("system election knows the workloads none, register and commands, not "
-                        + scenario.workload().app());
+                throw new ScenarioException(
+                        "workload.app must be none, register or commands for the system \"election\", not "
+                                + scenario.workload().app());
         }
     }
 

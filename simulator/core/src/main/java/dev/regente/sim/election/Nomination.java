@@ -55,7 +55,9 @@ public enum Nomination {
                 long hopTimeout = hopNanos == 0 ? settings.timeoutNanos() / 4 : hopNanos;
                 yield new ListRing(ClassicSettings.of(settings, starts, hopTimeout), initial);
             }
-            case RANDOM -> throw new ScenarioException("the algorithm random has no level classic (cluster.safety)");
+            case RANDOM ->
+                throw new ScenarioException(
+                        "the algorithm \"random\" does not support cluster.safety classic; use tokens or leased");
         };
     }
 

@@ -92,7 +92,7 @@ public final class LiveRun {
 
     private LiveRun(Scenario scenario, Supplier<Choices> choices, List<Move> moves, boolean brief) {
         if (scenario.cluster().fromZero()) {
-            throw new IllegalArgumentException("a run that you steer counts its nodes from 1; for ids from 0, use the"
+            throw new IllegalArgumentException("an interactive run needs node ids from 1; for ids from 0, use the"
                     + " playground's textbook mode, or sim run with --steps, --svg or --html");
         }
         this.scenario = scenario;
@@ -194,8 +194,8 @@ public final class LiveRun {
     /** Applies a move; the run continues from there. */
     public void move(Move.Action action, long what, long other) {
         if (simulation().events() >= maxEvents) {
-            throw new IllegalArgumentException(
-                    "an interactive run has at most " + maxEvents + " events: undo a step, or save the run");
+            throw new IllegalArgumentException("this interactive run has reached its limit of " + maxEvents
+                    + " events: undo a step, or save the run");
         }
         if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
             throw new IllegalArgumentException("this event is no longer waiting; choose another");
@@ -231,7 +231,8 @@ public final class LiveRun {
     /** Goes back to the moment after this event. Keeps what the user did before it, and discards the rest. */
     public void branch(long event) {
         if (event < 0 || event >= simulation().events()) {
-            throw new IllegalArgumentException("there is no event " + event);
+            throw new IllegalArgumentException("there is no event " + event + "; the run has had "
+                    + simulation().events() + " events, numbered from 0");
         }
         saveUndoPoint();
         returnTo(pointAfter(event));

@@ -45,7 +45,7 @@ public final class RunSession {
     /** Thrown when a request refers to an earlier state of the run. */
     public static final class OldState extends IllegalArgumentException {
         OldState() {
-            super("the run went on in another window");
+            super("the run was changed in another window, so this action was not applied");
         }
     }
 
@@ -78,7 +78,8 @@ public final class RunSession {
             opened = LiveRun.of(RunFile.parse(ask.get("run").text()), brief);
         } else {
             if (!ask.has("yaml")) {
-                throw new ScenarioException("a run needs a scenario: yaml");
+                throw new ScenarioException(
+                        "the request must contain a scenario (\"yaml\") or a recorded run (\"run\")");
             }
             Scenario scenario =
                     ScenarioYaml.read("the scenario", ask.get("yaml").text());
@@ -87,7 +88,8 @@ public final class RunSession {
             }
             List<YamlTree> choices = ask.has("choices") ? ask.get("choices").items() : List.of();
             if (choices.size() > MAX_MOVES) {
-                throw new IllegalArgumentException("more than " + MAX_MOVES + " choices");
+                throw new IllegalArgumentException("the request has " + choices.size()
+                        + " manual steps (\"choices\"), but the limit is " + MAX_MOVES);
             }
             opened = new LiveRun(
                     scenario,
@@ -114,7 +116,7 @@ public final class RunSession {
             return Exercise.answer(ask);
         }
         if (run == null) {
-            throw new IllegalArgumentException("no run is open");
+            throw new IllegalArgumentException("no run is open; open a scenario first");
         }
         if (ask.get("version", version, Long::valueOf) != version) {
             throw new OldState();
@@ -182,7 +184,8 @@ public final class RunSession {
             case CUT, HEAL -> {
                 long other = node(ask.get("other", 0L, Long::valueOf));
                 if (other == what) {
-                    throw new IllegalArgumentException("a link has two ends, not " + what + " twice");
+                    throw new IllegalArgumentException(
+                            "a link needs two different nodes, but node " + what + " was given twice");
                 }
                 yield other;
             }

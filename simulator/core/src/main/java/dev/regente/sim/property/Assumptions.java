@@ -41,10 +41,10 @@ public final class Assumptions implements Checker {
             checkMajorityTimes(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
-            note(Assumption.FIFO, "messages may overtake each other");
+            note(Assumption.FIFO, "messages may arrive out of order");
         }
         if (scenario.storage().tornWrites() && scenario.storage().inPlace()) {
-            note(Assumption.HONEST_DISK, "torn writes in place destroy what was durable");
+            note(Assumption.HONEST_DISK, "a torn in-place write can destroy data that was already on disk");
         }
         if (!scenario.cluster().without().isEmpty()) {
             note(
@@ -57,7 +57,7 @@ public final class Assumptions implements Checker {
                 && scenario.cluster().ids().stream()
                         .anyMatch(id -> id.compareTo(initial) > 0
                                 && !scenario.cluster().down().contains(id))) {
-            note(Assumption.NO_RESTART, "higher nodes than initial-leader run, as if they had just come back");
+            note(Assumption.NO_RESTART, "nodes with higher ids than initial-leader are up, which amounts to a restart");
         }
         if (scenario.cluster().starters().all()
                 || scenario.cluster().starters().ids().size() > 1) {
@@ -95,10 +95,10 @@ public final class Assumptions implements Checker {
             }
             case LINK_DOWN -> {
                 if (detectorMayErr && o.event() instanceof Event.LinkDown<?> down && world.isUp(down.peer())) {
-                    note(Assumption.ACCURATE_DETECTOR, o, " suspects " + down.peer() + ", which runs");
+                    note(Assumption.ACCURATE_DETECTOR, o, " suspects " + down.peer() + ", which is still running");
                 }
             }
-            case PAUSED -> note(Assumption.SYNCHRONY, o, " stood still");
+            case PAUSED -> note(Assumption.SYNCHRONY, o, " was paused");
             case DROPPED -> {
                 if (world.isUp(o.node())) {
                     note(Assumption.NO_LOSS, o, " was cut off from " + o.from());
@@ -111,7 +111,7 @@ public final class Assumptions implements Checker {
             switch (sent.fate()) {
                 case LOST, CUT -> note(Assumption.NO_LOSS, o, sent, " was lost");
                 case CORRUPTED -> note(Assumption.NO_LOSS, o, sent, " was damaged");
-                case DOUBLED -> note(Assumption.NO_DUPLICATES, o, sent, " was doubled");
+                case DOUBLED -> note(Assumption.NO_DUPLICATES, o, sent, " was duplicated");
                 case STRAGGLES, DELAYED, HELD -> {
                     note(Assumption.SYNCHRONY, o, sent, " was late");
                     note(Assumption.FIFO, o, sent, " was late");

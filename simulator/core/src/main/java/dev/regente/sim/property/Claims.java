@@ -26,9 +26,9 @@ public record Claims(
         }
         Set<Assumption> assumed = claims.get(property);
         if (assumed == null) {
-            return "never claimed here";
+            return "not a failure; this algorithm or safety level does not guarantee the property";
         }
         String broken = assumptions.firstBroken(assumed);
-        return broken == null ? null : "outside the assumptions: " + broken;
+        return broken == null ? null : "not a failure; outside the assumptions: " + broken;
     }
 }

@@ -64,8 +64,8 @@ final class FaultEffects {
 
     private String whyMissed(Target target, boolean ofDownNodes) {
         String what = target == Target.Then.LEADER && leader().isEmpty()
-                ? "no node led"
-                : "no such node was " + (ofDownNodes ? "down" : "running");
+                ? "there was no leader"
+                : "none of its target nodes was " + (ofDownNodes ? "down" : "running");
         return what + " at " + Units.duration(simulation.now());
     }
 
@@ -84,7 +84,8 @@ final class FaultEffects {
     private void restore(Fault.Restore restore, List<NodeId> nodes) {
         lostDisks.restored(nodes, simulation);
         if (restore.silent()) {
-            assumptions.note(Assumption.HONEST_DISK, "an older copy of a disk returned, and nothing showed it");
+            assumptions.note(
+                    Assumption.HONEST_DISK, "a disk was restored from an older copy without the node noticing");
         }
         for (NodeId id : nodes) {
             boolean runs = simulation.isUp(id);
@@ -104,7 +105,7 @@ final class FaultEffects {
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
-            assumptions.note(Assumption.CLOCK_BOUND, "a clock stood still");
+            assumptions.note(Assumption.CLOCK_BOUND, "a node was suspended together with its clock");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
             assumptions.note(Assumption.CLOCK_BOUND, "a clock jumped");
@@ -135,7 +136,7 @@ final class FaultEffects {
     private void applyToLinks(Fault fault) {
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match) {
-            assumptions.note(Assumption.NO_MESSAGE_FAULTS, "a fault picks messages");
+            assumptions.note(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
         }
         if (fault instanceof Fault.Partition partition) {
             simulation.partition(partition.groups(), partition.silent());

@@ -49,7 +49,7 @@ final class LostDisks {
 
     /** Notes that these nodes get older copies of their disks. */
     void restored(List<NodeId> nodes, World world) {
-        assumptions.note(Assumption.NO_DISK_LOSS, "a disk returned from an older copy");
+        assumptions.note(Assumption.NO_DISK_LOSS, "a disk was restored from an older copy");
         for (NodeId node : nodes) {
             Loss loss = everRestored.add(node) ? Loss.FIRST_COPY : Loss.LATER_COPY;
             losses.merge(node, loss, (before, now) -> before == Loss.EMPTY ? before : now);

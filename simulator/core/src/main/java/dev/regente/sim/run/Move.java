@@ -130,6 +130,7 @@ public record Move(long atEvents, Action action, long what, long other) {
             }
         }
         throw new IllegalArgumentException(
-                "\"" + text + "\" is no move; write one like 12 lose 345, with one of " + List.of(Action.values()));
+                "\"" + text + "\" is not a valid manual step; write it like 12 lose 345, where the action is one of "
+                        + List.of(Action.values()));
     }
 }

@@ -55,7 +55,7 @@ public record RunFile(
 
     private static final String NEWEST = NAME + "4";
     /** The message for a file that is not a recorded run. */
-    public static final String NOT_A_RUN = "this is no recorded run: the first line is not \"" + NEWEST + "\"";
+    public static final String NOT_A_RUN = "this is not a recorded run: the first line is not \"" + NEWEST + "\"";
 
     private static final int WIDTH = 96;
     /** The size limit of a file. */
@@ -238,7 +238,8 @@ public record RunFile(
         if (!first.matches(NAME + "[1234]")) {
             throw new IllegalArgumentException(
                     first.startsWith(NAME)
-                            ? "recorded by another version (" + first + "), this one reads up to " + NEWEST
+                            ? "this run was recorded by another version of Regente, in the format \"" + first
+                                    + "\"; this version reads formats up to \"" + NEWEST + "\""
                             : NOT_A_RUN);
         }
         int end = text.lastIndexOf("\nend ");
@@ -247,7 +248,7 @@ public record RunFile(
         }
         String body = text.substring(0, end + 1);
         if (!text.substring(end + 5).strip().equals(checksum(body))) {
-            throw new IllegalArgumentException("the recorded run is damaged: its checksum does not fit");
+            throw new IllegalArgumentException("the recorded run is damaged: its checksum does not match");
         }
         return read(new TextLines(lines(body)));
     }
@@ -267,7 +268,8 @@ public record RunFile(
         Scenario scenario = ScenarioYaml.read(
                 "the scenario in the recorded run", String.join("\n", lines.block(lines.count("scenario"))) + "\n");
         if (!scenario.digest().equals(digest)) {
-            throw new IllegalArgumentException("the scenario does not fit its digest: recorded by another version?");
+            throw new IllegalArgumentException(
+                    "the scenario in the recorded run does not match its digest; the run may have been recorded by another version");
         }
         List<String> labels = lines.block(lines.count("labels"));
         int size = lines.count("choices");
@@ -289,7 +291,7 @@ public record RunFile(
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
             String name = Fingerprint.INGREDIENTS.charAt(i) + "=";
             if (i >= words.length || !words[i].startsWith(name)) {
-                throw lines.error("ingredient " + name + " is expected");
+                throw lines.error("expected the fingerprint \"" + name + "...\" in the line of ingredients");
             }
             apart.add(Fingerprint.parse(words[i].substring(name.length())));
         }
@@ -297,7 +299,7 @@ public record RunFile(
         int every = counts.length == 2 ? lines.number(counts[0]) : 0;
         int count = every > 0 ? lines.number(counts[1]) : -1;
         if (count < 0 || count > MAX_BYTES / HASH_DIGITS) {
-            throw lines.error("a trail has two counts");
+            throw lines.error("expected two numbers after \"trail\": the interval and the number of hashes");
         }
         String digits = String.join("", lines.block((count * HASH_DIGITS + WIDTH - 1) / WIDTH));
         List<Integer> hashes = new ArrayList<>();
@@ -314,13 +316,14 @@ public record RunFile(
         for (int i = 0; i < size; i++) {
             long label = unpack(packed, at);
             if (label < 0 || label >= labels.size()) {
-                throw new IllegalArgumentException("choice " + i + " has the label " + label + ", which is not listed");
+                throw new IllegalArgumentException("the recorded run is damaged: choice " + i + " refers to the label "
+                        + label + ", which is not listed");
             }
             choices.add((int) label, unpack(packed, at));
         }
         if (at[0] != packed.length) {
-            throw new IllegalArgumentException(
-                    (packed.length - at[0]) + " bytes after the last of " + size + " choices");
+            throw new IllegalArgumentException("the recorded run is damaged: " + (packed.length - at[0])
+                    + " extra bytes follow the last of its " + size + " choices");
         }
         return choices;
     }
@@ -329,7 +332,7 @@ public record RunFile(
         long value = 0;
         for (int shift = 0; shift < 64; shift += 7) {
             if (at[0] >= packed.length) {
-                throw new IllegalArgumentException("the choices end too early");
+                throw new IllegalArgumentException("the recorded run is damaged: its list of choices ends too early");
             }
             byte next = packed[at[0]++];
             value |= (next & 0x7FL) << shift;
@@ -337,6 +340,6 @@ public record RunFile(
                 return value;
             }
         }
-        throw new IllegalArgumentException("a choice of more than ten bytes");
+        throw new IllegalArgumentException("the recorded run is damaged: a choice is longer than ten bytes");
     }
 }

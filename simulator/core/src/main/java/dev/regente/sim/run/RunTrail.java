@@ -74,7 +74,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
                                     ? "the run now ends before event " + from
                                     : from == to
                                             ? "event " + from + " is the first that differs"
-                                            : "the first event that differs is one of " + from + " to " + to);
+                                            : "the first event that differs is among the events " + from + " to " + to);
                 }
             }
             return Optional.empty();
@@ -91,7 +91,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
         for (int i = 0; i < NAMES.size(); i++) {
             (apart.get(i).equals(now.apart.get(i)) ? same : other).add(NAMES.get(i));
         }
-        return Optional.of("what differs: " + words(other) + "; the same: " + words(same));
+        return Optional.of("what differs: " + words(other) + "; unchanged: " + words(same));
     }
 
     private static String words(List<String> names) {

@@ -44,8 +44,7 @@ public final class ScenarioRun {
         this.scenario = scenario.arranged();
         if (scenario.cluster().fromZero() && !system.countsFromZero(scenario.cluster())) {
             throw new ScenarioException(
-                    "a node id is 1 or more here; ids from 0 are for bully and ring at safety: classic or with"
-                            + " heartbeat: off, for list-ring and for chang-roberts");
+                    "node ids must start at 1 for this algorithm; id 0 is allowed only for list-ring, for chang-roberts, and for bully and ring with safety: classic or heartbeat: off");
         }
     }
 
@@ -204,8 +203,8 @@ public final class ScenarioRun {
 
     /** Says which clusters can change their members, for one that cannot. */
     public String whyMembersStay() {
-        return "the members change only with bully and ring, at the levels tokens and leased, and in sales-nodes: not in "
-                + scenario.system() + " with " + scenario.cluster().algorithm() + " at "
+        return "membership changes need bully or ring with safety tokens or leased, or the system sales-nodes; this scenario has the system "
+                + scenario.system() + ", the algorithm " + scenario.cluster().algorithm() + " and safety "
                 + scenario.cluster().safety();
     }
 
@@ -240,18 +239,17 @@ public final class ScenarioRun {
             this.choices = choices;
             this.hashed = hashed;
             if (scenario.cluster().detector().oracle() && !systemRun.takesDetector()) {
-                throw new ScenarioException("only level classic of bully, ring, list-ring, chang-roberts and"
-                        + " chang-roberts-starters, and class:..., listen to a detector that knows; "
-                        + scenario.cluster().algorithm() + " at "
-                        + scenario.cluster().safety()
-                        + " takes cluster.detector: timeout");
+                throw new ScenarioException(
+                        scenario.cluster().algorithm() + " with safety "
+                                + scenario.cluster().safety()
+                                + " needs cluster.detector: timeout; a perfect or eventually perfect detector works only with bully and ring at safety classic, list-ring, chang-roberts, chang-roberts-starters and your own kernels");
             }
             if (scenario.changesMembers() && !systemRun.changesMembers()) {
                 throw new ScenarioException(whyMembersStay());
             }
             if (scenario.hasFault(Fault.Elect.class) && !systemRun.electsOnRequest()) {
                 throw new ScenarioException(
-                        "elect is for bully and ring with cluster.heartbeat: off, list-ring and chang-roberts; "
+                        "the fault \"elect\" works only with list-ring, chang-roberts, and bully or ring with cluster.heartbeat: off; "
                                 + scenario.cluster().algorithm() + " decides by itself when it holds an election");
             }
             simulation = new Simulation(scenario.conditions(), systemRun.program(), choices)

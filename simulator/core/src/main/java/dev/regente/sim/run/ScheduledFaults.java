@@ -32,11 +32,11 @@ final class ScheduledFaults implements Checker {
 
         String reason(long endNanos) {
             if (count >= fault.nth()) {
-                return "the run ended at " + Units.duration(endNanos) + " (until), before its time had come";
+                return "the run ended at " + Units.duration(endNanos) + " (until), before the fault was due";
             }
             return count == 0
                     ? fault.what() + " never came true"
-                    : fault.what() + " came true " + count + " of " + fault.nth() + " times";
+                    : fault.what() + " came true only " + count + " of the required " + fault.nth() + " times";
         }
     }
 

@@ -92,7 +92,8 @@ public interface SystemRun {
     /** Deletes the lease record that this node keeps. */
     default void deleteRecord(Simulation simulation, NodeId node) {
         throw new ScenarioException(
-                "delete-record needs the last node of the algorithm database, and " + node + " is not that");
+                "delete-record cannot be applied to " + node
+                        + "; it needs the algorithm \"database\", and its target must be the last node, which simulates the database");
     }
 
     /** The time after the last fault within which all nodes agree on a leader; 0 if that is not claimed. */

@@ -47,7 +47,7 @@ public interface SystemUnderTest {
                 .findFirst()
                 .orElseThrow(() -> {
                     List<String> names = all.stream().map(SystemUnderTest::name).toList();
-                    return new ScenarioException("there is no system \"" + name + "\" here; there is " + names);
+                    return new ScenarioException("there is no system \"" + name + "\"; available systems: " + names);
                 });
     }
 }

@@ -21,7 +21,7 @@ public final class TextLines {
     public String value(String key) {
         next++;
         if (next > lines.size() || !(lines.get(next - 1) + " ").startsWith(key + " ")) {
-            throw error("\"" + key + "\" is expected");
+            throw error("expected a line that starts with \"" + key + "\"");
         }
         return lines.get(next - 1).substring(key.length()).stripLeading();
     }
@@ -36,14 +36,14 @@ public final class TextLines {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw error("\"" + text + "\" is no number");
+            throw error("\"" + text + "\" is not a number");
         }
     }
 
     /** Reads this many lines. */
     public List<String> block(int size) {
         if (size < 0 || size > lines.size() - next) {
-            throw error(size + " lines are promised, there are fewer");
+            throw error("expected " + size + " more lines, but only " + (lines.size() - next) + " follow");
         }
         next += size;
         return lines.subList(next - size, next);

@@ -191,7 +191,7 @@ public sealed interface Fault {
         public Members {
             voters = List.copyOf(voters);
             if (voters.isEmpty()) {
-                throw new IllegalArgumentException("members names at least one node that votes");
+                throw new IllegalArgumentException("members must name at least one voting node");
             }
         }
 

@@ -18,6 +18,10 @@ import java.util.stream.Stream;
 final class FaultFormat {
     private static final Latency SOME_SECONDS = new Latency.Uniform(100_000_000, 3_000_000_000L);
 
+    /** Words that textbooks and other tools use for an action, each with the key to suggest in the error message. */
+    private static final Map<String, String> SYNONYMS =
+            Map.of("recover", "restart", "revive", "restart", "kill", "crash", "stop", "crash");
+
     private static final Form<Target> TARGET = Forms.ID
             .oneOrMore()
             .<Target>as(Target.Ids::new, target -> ((Target.Ids) target).ids())
@@ -25,7 +29,7 @@ final class FaultFormat {
             .or("leader", Target.Then.LEADER)
             .or("random", Target.Then.RANDOM)
             .or("all", Target.Then.ALL)
-            .orSay("an id, a list of ids, leader, random or all; not \"{}\"")
+            .orSay("the target of a fault must be a node id, a list of ids, leader, random or all; not \"{}\"")
             .named("target");
     private static final Form<LinkPattern> LINK = Form.of(
                     "3->4",
@@ -49,17 +53,21 @@ final class FaultFormat {
             () -> Form.anyOf(LINK.schema(), TARGET.schema()));
 
     private static final Form<Long> AGE = Form.text(
-                    "30s ago", "[0-9.]+(ns|us|ms|s|m|h) +ago", "the age of a copy is written 30s ago, not \"{}\"")
+                    "30s ago",
+                    "[0-9.]+(ns|us|ms|s|m|h) +ago",
+                    "the age of the restored copy must be written like 30s ago, not \"{}\"")
             .as(text -> Forms.positiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
     private static final Form<Long> RATE = Form.text(
-                    "-5%", "-?[0-9.]+(%|ppm|ppb)|0", "a clock runs from -50% to 50% off, not \"{}\"")
+                    "-5%", "-?[0-9.]+(%|ppm|ppb)|0", "the clock drift must be between -50% and 50%, not \"{}\"")
             .as(FaultFormat::rate, ppb -> (ppb < 0 ? "-" : "") + Units.share(Math.abs(ppb)));
     private static final Form<String> TREATMENT = Form.text(
             "drop",
             "drop|duplicate|corrupt|hold|delay +[0-9.]+(ns|us|ms|s|m|h)",
-            "do is drop, delay 50ms, duplicate, corrupt or hold; not \"{}\"");
-    private static final Form<String> EVERYTHING =
-            Form.text("all", "all", "heal: all ends every partition and cut; to end one, give it heal or for");
+            "\"do\" must be drop, duplicate, corrupt, hold or a delay like delay 50ms; not \"{}\"");
+    private static final Form<String> EVERYTHING = Form.text(
+            "all",
+            "all",
+            "as a fault of its own, heal accepts only \"all\", which ends every partition and cut; to end a single one, add a duration like for: 5s to that fault");
 
     private static final String CHAOS_KINDS =
             Stream.of(Fault.Chaos.values()).map(Object::toString).collect(Collectors.joining("|"));
@@ -77,7 +85,7 @@ final class FaultFormat {
                             .map(kind -> Map.entry(kind, 1))
                             .toList()))
             .writtenAs(WEIGHTS.write())
-            .orSay("pick is all, or weights like { crash-restart: 3, isolate-one: 1 }");
+            .orSay("pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
 
     private static final Key<Fault, Long> AT = Key.written("at", Forms.TIME, 0L, Fault::atNanos);
     private static final Key<Fault, Long> FOR = Key.optional("for", Forms.DURATION, 0L, Fault::forNanos);
@@ -244,16 +252,16 @@ final class FaultFormat {
 
     private static Fault read(YamlTree tree) {
         if (!tree.isMap()) {
-            throw tree.error("a fault is written like { at: 5s, crash: leader }");
+            throw tree.error("a fault must be written like { at: 5s, crash: leader }");
         }
-        tree.allowOnly(keys().stream().map(Key::name).distinct().sorted().toList());
+        tree.allowOnly(keys().stream().map(Key::name).distinct().sorted().toList(), SYNONYMS);
         boolean partition = tree.has("partition"); // there, heal is the key of its end and not a fault of its own
         List<Kind<?>> kinds = KINDS.stream()
                 .filter(kind ->
                         tree.has(kind.name()) && !(partition && kind.name().equals("heal")))
                 .toList();
         if (kinds.size() != 1) {
-            throw tree.error("a fault has exactly one of " + names(KINDS, ", ")
+            throw tree.error("a fault must have exactly one of these actions: " + names(KINDS, ", ")
                     + (kinds.isEmpty() ? "" : "; this one has " + names(kinds, " and ")));
         }
         Block<? extends Fault> block = kinds.get(0).block();
@@ -262,29 +270,29 @@ final class FaultFormat {
                     || tree.has("every")
                     || tree.has("heal")) {
                 throw tree.error(
-                        "a moment that each run draws is written at: { uniform: [10s, 11s] }; the fault ends by for, and is"
-                                + " not every");
+                        "a random start time must be written like at: { uniform: [10s, 11s] }, and cannot be combined with \"every\" or \"heal\"; to end the fault, give a duration like for: 5s");
             }
             return new Fault.Drawn(
                     range.loNanos(), range.hiNanos(), block.read(tree.part(key -> !key.equals(DRAWN.name()))));
         }
         if (!tree.has("when")) {
             if (tree.has("after") || tree.has("times")) {
-                throw tree.error("after and times go with when");
+                throw tree.error("\"after\" and \"times\" need a condition, like when: elected(4)");
             }
             if (!tree.has("at") && !tree.has("match") && !tree.has("every")) {
-                throw tree.error("this fault needs a moment, like at: 5s, or when: elected(4)");
+                throw tree.error("this fault needs a start time like at: 5s, or a condition like when: elected(4)");
             }
             return block.read(tree);
         }
         if (tree.has("at")) {
-            throw tree.error("a fault has at or when, not both; when: ... with after: 2s means two seconds later");
+            throw tree.error(
+                    "a fault cannot have both \"at\" and \"when\"; to apply it two seconds after the condition comes true, replace \"at\" with after: 2s");
         }
         if (tree.has("every")) {
-            throw tree.error("every begins at a moment, not when something happens");
+            throw tree.error("\"every\" cannot be combined with \"when\"; give a start time like at: 5s");
         }
         if (partition && tree.has("heal")) {
-            throw tree.error("a partition that begins with when ends by for, a duration");
+            throw tree.error("a partition with \"when\" cannot have \"heal\"; give a duration like for: 5s");
         }
         Fault.When when = WHEN.read(tree.part(WHEN.names()::contains));
         YamlTree then = tree.part(key -> !WHEN.names().contains(key));
@@ -324,7 +332,7 @@ final class FaultFormat {
                         && one.ids().size() == 1
                         && !one.ids().contains(as))) {
             throw new IllegalArgumentException(
-                    "as is for one node that starts under the id of another: { at: 5s, restart: 2, as: 5 }");
+                    "\"as\" must name a different node, and the fault must restart exactly one node, like { at: 5s, restart: 2, as: 5 }");
         }
         return new Fault.Restart(at, target, as);
     }
@@ -332,7 +340,7 @@ final class FaultFormat {
     private static Fault.Partition partition(
             long at, List<List<NodeId>> groups, long heal, long lasting, boolean silent) {
         if (groups.size() < 2) {
-            throw new IllegalArgumentException("a partition has two groups or more, like [[1, 2], [3]]");
+            throw new IllegalArgumentException("a partition needs at least two groups, like [[1, 2], [3]]");
         }
         Set<NodeId> seen = new HashSet<>(); // never iterated: its order is undefined
         groups.stream()
@@ -341,12 +349,12 @@ final class FaultFormat {
                 .findFirst()
                 .ifPresent(id -> {
                     throw new IllegalArgumentException(
-                            "node " + id.number() + " is in two groups of the partition; a node that"
-                                    + " hears all groups is left out of it");
+                            "node " + id.number()
+                                    + " is in two groups of the partition; to keep a node connected to all groups, list it in none");
                 });
         if (heal != 0 && (heal <= at || lasting != 0)) {
             throw new IllegalArgumentException(
-                    "heal is a moment after at, not a duration; a duration is written for: 5s");
+                    "\"heal\" must be a time later than \"at\", and cannot be combined with \"for\"; for a duration, write only for: 5s");
         }
         return new Fault.Partition(at, groups, lasting == 0 ? heal : at + lasting, silent);
     }
@@ -376,7 +384,7 @@ final class FaultFormat {
     private static Fault.Every every(Block.Values v) {
         Fault.Every every = new Fault.Every(v.next(), v.next(), v.next(), v.next(), v.next(), v.next());
         if (every.untilNanos() <= every.atNanos()) {
-            throw new IllegalArgumentException("until is a moment after at");
+            throw new IllegalArgumentException("\"until\" must be a time later than \"at\"");
         }
         return every;
     }
@@ -385,7 +393,8 @@ final class FaultFormat {
         SortedMap<Fault.Chaos, Integer> weights = new TreeMap<>();
         all.forEach(each -> weights.put(each.getKey(), each.getValue()));
         if (weights.isEmpty()) {
-            throw new IllegalArgumentException("pick is all, or weights like { crash-restart: 3, isolate-one: 1 }");
+            throw new IllegalArgumentException(
+                    "pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
         }
         return weights;
     }
@@ -397,7 +406,7 @@ final class FaultFormat {
     private static long rate(String text) {
         long ppb = text.startsWith("-") ? -Units.ppb(text.substring(1)) : Units.ppb(text);
         if (Math.abs(ppb) > 500_000_000) {
-            throw new IllegalArgumentException("a clock runs from -50% to 50% off, not " + text);
+            throw new IllegalArgumentException("the clock drift must be between -50% and 50%, not " + text);
         }
         return ppb;
     }

@@ -55,7 +55,8 @@ record Form<T>(
         Function<String, Integer> parse = text -> {
             int number = Integer.parseInt(text);
             if (number < least || number > most) {
-                throw new IllegalArgumentException(key + " is from " + least + " to " + most + ", not " + number);
+                throw new IllegalArgumentException(
+                        key + " must be between " + least + " and " + most + ", not " + number);
             }
             return number;
         };

@@ -8,7 +8,8 @@ import java.util.List;
 final class Forms {
     static final Form<String> TEXT =
             Form.of("x", text -> text, YamlTree::quote, "{'type': ['string', 'number', 'boolean']}");
-    private static final Form<String> TRUE_OR_FALSE = Form.text("true", "true|false", "true or false, not \"{}\"");
+    private static final Form<String> TRUE_OR_FALSE =
+            Form.text("true", "true|false", "expected true or false, not \"{}\"");
     static final Form<Boolean> YES_OR_NO =
             new Form<>("true", TRUE_OR_FALSE.read().andThen(Boolean::valueOf), Object::toString, "{'type': 'boolean'}");
     static final Form<Integer> COUNT = Form.number("the number", 1, Integer.MAX_VALUE);
@@ -54,7 +55,7 @@ final class Forms {
             Key.needed("deviation", DURATION, Latency.Normal::deviationNanos));
     private static final Form<Double> SHAPE = Form.of(
                     "2.5", Double::valueOf, Object::toString, "{'type': 'number', 'exclusiveMinimum': 1}")
-            .orSay("shape is a number of more than 1, like 2.5; not \"{}\"");
+            .orSay("shape must be a number greater than 1, like 2.5; not \"{}\"");
     private static final Block<Latency.Pareto> PARETO = Block.of(
             "pareto",
             Latency.Pareto::new,
@@ -71,7 +72,7 @@ final class Forms {
             Key.optional("column", TEXT, null, MeasuredFile::column),
             Key.optional(
                     "unit",
-                    Form.text("ms", "ns|us|ms|s", "unit is one of ns, us, ms, s; not \"{}\""),
+                    Form.text("ms", "ns|us|ms|s", "unit must be one of ns, us, ms, s; not \"{}\""),
                     null,
                     MeasuredFile::unit)));
     private static final Form<List<Long>> MEASURED =
@@ -133,14 +134,14 @@ final class Forms {
     private static Latency.Lognormal lognormal(Long median, Long p99) {
         long half = median == null ? 5_000_000 : median;
         if (p99 != null && p99 < half) {
-            throw new IllegalArgumentException("p99 is not less than the median");
+            throw new IllegalArgumentException("p99 must not be less than the median");
         }
         return new Latency.Lognormal(half, p99 == null ? 8 * half : p99);
     }
 
     private static Latency.Uniform uniform(List<Long> ends) {
         if (ends.size() != 2 || ends.get(1) < ends.get(0)) {
-            throw new IllegalArgumentException("uniform goes from the shorter to the longer time, like [1ms, 5ms]");
+            throw new IllegalArgumentException("uniform needs two durations, the shorter one first, like [1ms, 5ms]");
         }
         return new Latency.Uniform(ends.get(0), ends.get(1));
     }
@@ -161,8 +162,9 @@ final class Forms {
         }
         long plus = values.next();
         if (first == null) {
-            throw new IllegalArgumentException("this is a duration, { uniform: [1ms, 5ms] }, { exponential: 5ms }"
-                    + " or { lognormal: { median: 5ms, p99: 40ms } }; there are also normal, pareto and measured");
+            throw new IllegalArgumentException(
+                    "expected a duration, or a distribution like { uniform: [1ms, 5ms] }, { exponential: 5ms }"
+                            + " or { lognormal: { median: 5ms, p99: 40ms } }; normal, pareto and measured are also available");
         }
         return plus == 0 ? first : new Latency.Shifted(plus, first);
     }
@@ -170,7 +172,7 @@ final class Forms {
     static long positiveNanos(String text) {
         long nanos = Units.nanos(text);
         if (nanos == 0) {
-            throw new IllegalArgumentException("must be greater than 0");
+            throw new IllegalArgumentException("the duration must be greater than 0");
         }
         return nanos;
     }
@@ -178,7 +180,8 @@ final class Forms {
     private static int ppm(String text) {
         long ppb = Units.ppb(text);
         if (ppb % 1_000 != 0 || ppb > 1_000_000_000) {
-            throw new IllegalArgumentException("\"" + text + "\": from 0% to 100%, in whole ppm");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid probability; it must be between 0% and 100%, in steps of 1ppm (0.0001%)");
         }
         return (int) (ppb / 1_000);
     }

@@ -36,12 +36,13 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no link; write 3->4, any->4, 3->any or, for both directions, 3--4");
+                    "\"" + text + "\" is not a valid link; write 3->4, any->4, 3->any or, for both directions, 3--4");
         }
         NodeId from = end(matcher.group(1));
         NodeId to = end(matcher.group(3));
         if (from != null && from.equals(to)) {
-            throw new IllegalArgumentException("a link is between two nodes, not from " + from.number() + " to itself");
+            throw new IllegalArgumentException(
+                    "a link must connect two different nodes; it cannot go from " + from.number() + " to itself");
         }
         return new LinkPattern(from, to, matcher.group(2).equals("--"));
     }

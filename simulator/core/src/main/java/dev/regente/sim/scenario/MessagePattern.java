@@ -17,8 +17,8 @@ public record MessagePattern(String type, LinkPattern links) {
     public static MessagePattern parse(String text) {
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
-            throw new IllegalArgumentException(
-                    "\"" + text + "\" names no message; write COORDINATOR 5->2, COORDINATOR, or any 5->2");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid message pattern; write it like COORDINATOR 5->2, COORDINATOR, or any 5->2");
         }
         String type = matcher.group(1).equals("any") ? null : matcher.group(1);
         return new MessagePattern(type, matcher.group(2) == null ? EVERYWHERE : LinkPattern.parse(matcher.group(2)));

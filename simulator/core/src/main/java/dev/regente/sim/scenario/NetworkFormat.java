@@ -10,7 +10,7 @@ import java.util.List;
 final class NetworkFormat {
     private static final String REGION = "[A-Za-z][A-Za-z0-9_]*(?:-[A-Za-z0-9_]+)*";
     private static final Form<String> REGION_NAME = Form.text(
-            "eu", REGION, "\"{}\" is no name of a region: letters, digits and single hyphens, like eu-west-1");
+            "eu", REGION, "\"{}\" is not a valid region name; use letters, digits and single hyphens, like eu-west-1");
     private static final Form<List<Regions.Region>> REGIONS = Form.entries(
             REGION_NAME, Forms.ID.oneOrMore(), Regions.Region::new, Regions.Region::name, Regions.Region::nodes);
 
@@ -19,7 +19,7 @@ final class NetworkFormat {
             Form.text(
                     "eu--us",
                     REGION + " *(?:--|->) *" + REGION,
-                    "\"{}\" is no pair of regions; write eu--us or, for one direction, eu->us"),
+                    "\"{}\" is not a pair of regions; write eu--us or, for one direction, eu->us"),
             Forms.LATENCY,
             NetworkFormat::route,
             route -> route.from() + (route.bothWays() ? "--" : "->") + route.to(),
@@ -47,7 +47,7 @@ final class NetworkFormat {
             .inBraces()
             .or("torus", new Topology.Torus())
             .or("complete", new Topology.Complete())
-            .orSay("topology is complete, torus, { random: 4 } with the average number of neighbours, or"
+            .orSay("topology must be complete, torus, { random: 4 } with the average number of neighbours, or"
                     + " { links: [1--2, 2--3] }; not \"{}\"");
 
     static final Block<Network> NETWORK = new Block<>(
@@ -90,14 +90,16 @@ final class NetworkFormat {
     private static Topology.Link link(String text) {
         LinkPattern link = LinkPattern.parse(text);
         if (!link.bothWays() || link.named().size() < 2) {
-            throw new IllegalArgumentException("\"" + text + "\": write the link between two nodes like 1--2");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid link in a topology; write a two-way link between two nodes, like 1--2");
         }
         return new Topology.Link(link.from(), link.to());
     }
 
     private static Topology topology(Integer degree, List<Topology.Link> links) {
         if ((degree == null) == (links == null)) {
-            throw new IllegalArgumentException("a topology in braces is { random: 4 } or { links: [1--2, 2--3] }");
+            throw new IllegalArgumentException(
+                    "a topology in braces must be either { random: 4 } or { links: [1--2, 2--3] }");
         }
         return links == null ? new Topology.Random(degree) : new Topology.Links(links);
     }

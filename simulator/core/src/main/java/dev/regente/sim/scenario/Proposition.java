@@ -96,7 +96,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         Matcher matcher = FORM.matcher(text.strip());
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no property; write one like agreed-leader, leads(5) or not leads(5)");
+                    "\"" + text + "\" is not a valid property; write it like agreed-leader, leads(5) or not leads(5)");
         }
         String name = matcher.group(2);
         Signature signature = SIGNATURES.get(name);
@@ -134,7 +134,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
 
     private static String expected(Signature signature) {
         if (signature.kinds().isEmpty()) {
-            return "nothing in brackets";
+            return "no arguments";
         }
         List<String> words = signature.kinds().stream()
                 .map(kind -> "a " + kind.name().toLowerCase(Locale.ROOT))
@@ -147,14 +147,15 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         switch (kind) {
             case NODE, COUNT -> {
                 if (!argument.matches("[0-9]{1,9}")) {
-                    throw new IllegalArgumentException(name + ": \"" + argument + "\" is no "
-                            + (kind == Kind.NODE ? "node" : "count") + ", write a whole number");
+                    throw new IllegalArgumentException(name + ": \"" + argument + "\" is not a "
+                            + (kind == Kind.NODE ? "node id" : "count") + "; write a whole number");
                 }
             }
             case LINK -> LinkPattern.parse(argument);
             case TYPE, KEY -> {
                 if (!argument.matches("[A-Za-z][A-Za-z0-9-]*")) {
-                    throw new IllegalArgumentException(name + ": \"" + argument + "\" is no word");
+                    throw new IllegalArgumentException(name + ": \"" + argument
+                            + "\" is not a valid name; use letters, digits and hyphens, starting with a letter");
                 }
             }
         }

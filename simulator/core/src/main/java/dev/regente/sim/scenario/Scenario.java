@@ -242,11 +242,11 @@ public record Scenario(
             without = List.copyOf(without);
             settings = Collections.unmodifiableMap(new TreeMap<>(settings));
             if (ids.isEmpty() || ids.size() > MAX_NODES) {
-                throw new ScenarioException("a cluster has 1 to " + MAX_NODES + " nodes, not " + ids.size());
+                throw new ScenarioException("a cluster must have 1 to " + MAX_NODES + " nodes, not " + ids.size());
             }
             Set<NodeId> known = new HashSet<>(ids); // never iterated: its order is undefined
             if (known.size() != ids.size()) {
-                throw new ScenarioException("a node is listed twice");
+                throw new ScenarioException("a node is listed twice in cluster.ids");
             }
             requireKnown(known, down, "down", "down");
             requireKnown(known, starters.ids(), "starters", "starters");
@@ -381,7 +381,7 @@ public record Scenario(
     public Scenario {
         faults = List.copyOf(faults);
         if (name.isBlank() || name.length() > 200 || !PlainText.isPrintable(name)) {
-            throw new ScenarioException("a name has 1 to 200 printable characters", List.of("name"));
+            throw new ScenarioException("the scenario name must have 1 to 200 printable characters", List.of("name"));
         }
         if (untilNanos <= 0) {
             throw new ScenarioException("until must be greater than 0");
@@ -393,7 +393,7 @@ public record Scenario(
                     List.of("warm-up"));
         }
         if (faults.size() > MAX_FAULTS) {
-            throw new ScenarioException("at most " + MAX_FAULTS + " faults, not " + faults.size());
+            throw new ScenarioException("a scenario can have at most " + MAX_FAULTS + " faults, not " + faults.size());
         }
         Set<NodeId> known = new HashSet<>(cluster.ids()); // never iterated: its order is undefined
         for (int i = 0; i < faults.size(); i++) {

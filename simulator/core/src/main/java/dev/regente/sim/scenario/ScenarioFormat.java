@@ -29,7 +29,7 @@ public final class ScenarioFormat {
             .inBraces()
             .or("sticky", new Preemption("sticky", 0))
             .or("manual", new Preemption("manual", 0))
-            .orSay("preemption is sticky, manual or { afterStable: 3s }; not \"{}\"");
+            .orSay("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\"");
 
     private static final Key<Detector, Long> EVENTUALLY =
             Key.needed("eventually-perfect", Forms.DURATION, Detector::accurateFromNanos);
@@ -38,25 +38,27 @@ public final class ScenarioFormat {
             .inBraces()
             .or("timeout", Detector.TIMEOUT)
             .or("perfect", Detector.PERFECT)
-            .orSay("detector is timeout, perfect or { eventually-perfect: 10s }, the moment from which on it is never"
-                    + " wrong; not \"{}\"");
+            .orSay(
+                    "detector must be timeout, perfect or { eventually-perfect: 10s } (never wrong after 10s); not \"{}\"");
 
     private static final Form<Starters> STARTERS = Forms.IDS
             .as(Starters::of, Starters::ids)
             .or("all", Starters.ALL)
-            .orSay("starters is a list of ids, like [2], or all; not \"{}\"");
+            .orSay("starters must be a list of ids, like [2], or all; not \"{}\"");
 
     private static final Form<String> LEVEL =
-            Form.text("leased", "classic|tokens|leased", "safety is one of classic, tokens, leased; not \"{}\"");
+            Form.text("leased", "classic|tokens|leased", "safety must be one of classic, tokens, leased; not \"{}\"");
     private static final Form<String> SETTING = Form.text(
-            "range", "[A-Za-z][A-Za-z0-9-]{0,63}", "\"{}\" is no name of a setting: letters, digits and - only");
+            "range",
+            "[A-Za-z][A-Za-z0-9-]{0,63}",
+            "\"{}\" is not a valid setting name; use up to 64 letters, digits and hyphens, starting with a letter");
     private static final Form<List<Map.Entry<String, String>>> SETTINGS =
             Form.entries(SETTING, SettingValue.FORM, Map::entry, Map.Entry::getKey, Map.Entry::getValue);
     private static final Form<Integer> RATE = Form.text(
-                    "20/s", "[0-9]{1,6}/s", "\"{}\" is no rate; write one like 20/s")
+                    "20/s", "[0-9]{1,6}/s", "\"{}\" is not a valid rate; write it like 20/s")
             .as(text -> Integer.valueOf(text.replace("/s", "")), rate -> rate + "/s");
-    private static final Form<String> SEEDS =
-            Form.text("0..999", "[0-9]{1,18}\\.\\.[0-9]{1,18}", "\"{}\" is no range of seeds; write one like 0..999");
+    private static final Form<String> SEEDS = Form.text(
+            "0..999", "[0-9]{1,18}\\.\\.[0-9]{1,18}", "\"{}\" is not a valid range of seeds; write it like 0..999");
 
     private static final Cluster THREE = Cluster.DEFAULT;
     static final Block<Cluster> CLUSTER = new Block<>(
@@ -161,7 +163,7 @@ public final class ScenarioFormat {
     public static Scenario read(YamlTree root) {
         YamlTree cluster = root.get("cluster");
         if (cluster != null && cluster.has("nodes") && cluster.has("ids")) {
-            throw cluster.get("ids").error("either nodes or ids, not both");
+            throw cluster.get("ids").error("give either cluster.nodes or cluster.ids, not both");
         }
         Scenario scenario = readLabelled(root);
         if (!scenario.sweep().axes().isEmpty()) {

@@ -12,7 +12,7 @@ final class SettingValue {
 
     private static String read(YamlTree tree) {
         if (tree.isMap() || (tree.isList() && tree.items().stream().anyMatch(each -> each.isMap() || each.isList()))) {
-            throw tree.error("a setting is a number, a duration, true or false, a text, or a list of these");
+            throw tree.error("a setting must be a number, a duration, true or false, a text, or a list of these");
         }
         return tree.isList() ? tree.flow() : tree.text();
     }

@@ -36,7 +36,8 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
                 throw new ScenarioException("sweep: " + key + " has no values");
             }
             if (key.equals("seed")) {
-                throw new ScenarioException("sweep: seed is no axis; seeds: 0..999 runs every point with each of them");
+                throw new ScenarioException(
+                        "sweep: \"seed\" cannot be swept like other keys; write seeds: 0..999 to run every combination with each of those seeds");
             }
             Set<String> seen = new HashSet<>(); // never iterated: its order is undefined
             for (String value : values) {
@@ -70,11 +71,11 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         for (Axis axis : axes) {
             if (!keys.add(axis.fullKey())) {
                 throw new ScenarioException(
-                        "sweep: " + axis.fullKey() + " is there twice; give all its values at once");
+                        "sweep: " + axis.fullKey() + " is given twice; put all its values in one list");
             }
         }
         if (firstSeed < 0 || lastSeed < firstSeed) {
-            throw new ScenarioException("sweep: seeds go from a smaller to a larger number, like 0..999");
+            throw new ScenarioException("sweep: seeds must be a range from a smaller to a larger number, like 0..999");
         }
     }
 

@@ -21,11 +21,10 @@ public final class Units {
         Matcher matcher = DURATION.matcher(text);
         if (!matcher.matches()) {
             if (text.startsWith("-")) {
-                throw new IllegalArgumentException("\"" + text + "\": a time is never negative");
+                throw new IllegalArgumentException("\"" + text + "\" is not a valid duration, because it is negative");
             }
-            throw new IllegalArgumentException(
-                    "\"" + text
-                            + "\" is no duration; write one like 500ms or 2s (units: ns, us, ms, s, m, h; with a point for fractions)");
+            throw new IllegalArgumentException("\"" + text
+                    + "\" is not a valid duration; write it like 500ms or 1.5s (units: ns, us, ms, s, m, h)");
         }
         long unit = 1;
         for (int i = 0; i < NAMES.length; i++) {
@@ -52,7 +51,7 @@ public final class Units {
         Matcher matcher = SHARE.matcher(text);
         if (!matcher.matches()) {
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is no share; write one like 1% or 200ppm (units: %, ppm, ppb)");
+                    "\"" + text + "\" is not a valid proportion; write it like 1% or 200ppm (units: %, ppm, ppb)");
         }
         long unit =
                 switch (matcher.group(2)) {
@@ -77,7 +76,8 @@ public final class Units {
         } catch (ArithmeticException e) {
             boolean large = value.abs().compareTo(BigDecimal.valueOf(Long.MAX_VALUE)) > 0;
             throw new IllegalArgumentException(
-                    "\"" + text + "\" is " + (large ? "more" : "finer") + " than can be kept", e);
+                    "\"" + text + "\" is " + (large ? "too large" : "too precise; the smallest steps are 1ns and 1ppb"),
+                    e);
         }
     }
 }

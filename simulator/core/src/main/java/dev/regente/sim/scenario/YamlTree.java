@@ -88,7 +88,8 @@ public final class YamlTree {
             Place begin = new Place(source, files, 1, 1);
             YamlTree tree = parse(events, 0, begin);
             if (events.next() != null) {
-                throw begin.at(events.current().getEndMark()).error("only one document, please");
+                throw begin.at(events.current().getEndMark())
+                        .error("the file contains more than one YAML document; keep only one");
             }
             return tree;
         } catch (YAMLException e) {
@@ -124,7 +125,7 @@ public final class YamlTree {
                     .toString();
             int line = before.split("\n", -1).length;
             int column = before.length() - before.lastIndexOf('\n');
-            return ScenarioException.at(source, line, column, "a character that YAML does not allow");
+            return ScenarioException.at(source, line, column, "this character is not allowed in YAML; remove it");
         }
         String message = String.valueOf(e.getMessage());
         int line = 1;
@@ -153,21 +154,21 @@ public final class YamlTree {
         boolean collection = begin.is(Event.ID.MappingStart) || begin.is(Event.ID.SequenceStart);
         Place here = collection ? key : key.inside(begin);
         if (depth > MAX_DEPTH) {
-            throw here.error("nested deeper than " + MAX_DEPTH);
+            throw here.error("the YAML is nested deeper than the limit of " + MAX_DEPTH + " levels");
         }
         if (begin.is(Event.ID.MappingStart)) {
             Map<String, Field> fields = new LinkedHashMap<>();
             while (!events.next().is(Event.ID.MappingEnd)) {
                 Place its = key.inside(events.current());
                 if (!(events.current() instanceof ScalarEvent name)) {
-                    throw its.error("a key is a single word or text");
+                    throw its.error("a key must be a single word or text, not a list or map");
                 }
                 if (NO_BREAK_SPACE.matcher(name.getValue()).lookingAt()) {
                     throw its.error("this is " + REPLACE_SPACE);
                 }
                 events.next();
                 if (fields.put(name.getValue(), new Field(its, parse(events, depth + 1, its))) != null) {
-                    throw its.error("the key \"" + name.getValue() + "\" is here twice");
+                    throw its.error("the key \"" + name.getValue() + "\" appears twice; remove one");
                 }
             }
             return new YamlTree(here, null, null, fields);
@@ -193,7 +194,8 @@ public final class YamlTree {
         if (items != null) {
             int index = first.matches("[0-9]{1,6}") ? Integer.parseInt(first) : -1;
             if (index < 0 || index >= items.size()) {
-                throw value.error("\"" + first + "\" is no place in a list of " + items.size() + "; the first is 0");
+                throw value.error("\"" + first + "\" is not a valid index for a list of length " + items.size()
+                        + "; indexes start at 0");
             }
             List<YamlTree> others = new ArrayList<>(items);
             others.set(index, items.get(index).with(rest, value));
@@ -263,7 +265,8 @@ public final class YamlTree {
     <T> T read(Function<DataFiles, T> read) {
         if (place.files() == null) {
             throw new UnreadFileException(
-                    error("a file cannot be read here; `sim run --record FILE` writes the scenario with its content"));
+                    error(
+                            "the scenario refers to a file, but files cannot be read here; `sim run --record FILE` writes a copy of the scenario that includes the file's content"));
         }
         return place(() -> read.apply(place.files()));
     }
@@ -279,7 +282,7 @@ public final class YamlTree {
     /** The text of this single value. */
     public String text() {
         if (text == null) {
-            throw error("a single value is expected here");
+            throw error("a single value is expected here, not a list or map");
         }
         return text;
     }
@@ -299,7 +302,7 @@ public final class YamlTree {
 
     private Map<String, Field> fields() {
         if (fields == null) {
-            throw error("keys with values are expected here");
+            throw error("keys with values are expected here, like { key: value }");
         }
         return fields;
     }
@@ -332,7 +335,7 @@ public final class YamlTree {
         try {
             return create.get();
         } catch (NumberFormatException e) {
-            throw error("\"" + text + "\" is no whole number");
+            throw error("\"" + text + "\" is not a whole number");
         } catch (IllegalArgumentException e) {
             throw error(e.getMessage());
         } catch (ScenarioException e) {
@@ -359,12 +362,17 @@ public final class YamlTree {
 
     /** Rejects every other key, and suggests the one that was probably meant. */
     void allowOnly(List<String> known) {
+        allowOnly(known, Map.of());
+    }
+
+    /** Rejects unknown keys. {@code synonyms} maps words that users often try to the key to suggest for them. */
+    void allowOnly(List<String> known, Map<String, String> synonyms) {
         for (String key : keys()) {
             if (!known.contains(key)) {
                 throw fields.get(key)
                         .key()
-                        .error("unknown key \"" + key + "\"" + SimilarWord.hint(key, known) + " (known here: "
-                                + String.join(", ", known) + ")");
+                        .error("unknown key \"" + key + "\"" + SimilarWord.hint(synonyms.getOrDefault(key, key), known)
+                                + " (known here: " + String.join(", ", known) + ")");
             }
         }
     }

@@ -63,7 +63,7 @@ public record Captions(boolean portuguese) {
             case RESUMES -> "{nodes} <resumes|resume>.";
             case RETURNS -> "{nodes} <comes|come> back.";
             case SPLITS -> "The network splits: {what}.";
-            case HEALS -> "The network is whole again.";
+            case HEALS -> "The partition heals.";
             case SUSPECTS -> "{nodes} <suspects|suspect> {others}.";
             case NO_ANSWER -> "{nodes} <gets|get> no answer from {others}.";
             case TIMER_EXPIRES -> "The timer {what} expires on {nodes}.";

@@ -31,7 +31,8 @@ public final class Exercise {
      */
     public static String answer(YamlTree request) {
         if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {
-            throw new IllegalArgumentException("an exercise needs yaml and language, and its figure first and last");
+            throw new IllegalArgumentException(
+                    "an exercise request needs \"yaml\" and \"language\"; a request for a figure also needs both \"first\" and \"last\"");
         }
         Rounds rounds =
                 run(ScenarioYaml.read("the exercise", request.get("yaml").text()));

@@ -53,16 +53,16 @@ public final class Figure {
     public static List<Integer> nodes(List<Integer> all, List<Integer> chosen) {
         for (int node : chosen) {
             if (!all.contains(node)) {
-                throw new IllegalArgumentException("--nodes: there is no node " + node + "; there is " + all);
+                throw new IllegalArgumentException("--nodes: there is no node " + node + "; the nodes are " + all);
             }
         }
         List<Integer> shown = all.stream()
                 .filter(node -> chosen.isEmpty() || chosen.contains(node))
                 .toList();
         if (shown.size() > MAX_NODES) {
-            throw new IllegalArgumentException("a figure is legible with up to " + MAX_NODES + " nodes, not "
-                    + shown.size() + "; choose a part, like --nodes " + shown.get(0) + "," + shown.get(1) + ","
-                    + shown.get(2) + ", or use --steps, which tells all");
+            throw new IllegalArgumentException("a figure can show at most " + MAX_NODES + " nodes, not "
+                    + shown.size() + "; select some, like --nodes " + shown.get(0) + "," + shown.get(1) + ","
+                    + shown.get(2) + ", or use --steps to list the rounds of all nodes as text");
         }
         return shown;
     }

@@ -61,7 +61,7 @@ public final class RoundRecorder implements Checker {
      */
     public RoundRecorder(Scenario scenario) {
         if (scenario.cluster().ids().size() > MAX_NODES) {
-            throw new IllegalArgumentException("rounds are told for up to " + MAX_NODES + " nodes, not "
+            throw new IllegalArgumentException("rounds can be shown for at most " + MAX_NODES + " nodes, not "
                     + scenario.cluster().ids().size()
                     + "; try a smaller cluster with --set nodes=8, or look at this one with --html");
         }

@@ -37,7 +37,8 @@ public final class ScenarioYaml {
      */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings, DataFiles files) {
         if (yaml.length() > MAX_CHARS) {
-            throw new ScenarioException(source + ": a scenario has at most " + MAX_CHARS + " characters");
+            throw new ScenarioException(
+                    source + ": the scenario is too long; the limit is " + MAX_CHARS + " characters");
         }
         YamlTree root = YamlTree.parse(source, yaml, files);
         root.keys();

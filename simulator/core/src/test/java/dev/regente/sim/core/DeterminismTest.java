@@ -72,7 +72,7 @@ class DeterminismTest {
         Choices replay = Choices.replay(original.choices().recording());
         Simulation again = new Simulation(ROUGH, Toys.pingAck(ROUGH.nodes(), false), replay);
         again.run(400_000_000);
-        assertThat(replay.divergence().orElseThrow()).contains("at choice").contains("is asked");
+        assertThat(replay.divergence().orElseThrow()).contains("at choice").contains("but the run needs one for");
     }
 
     private static void scheduleFaults(Simulation simulation) {

@@ -85,7 +85,7 @@ class FingerprintTest {
     @Test
     void unknownIngredientsAreRejected() {
         assertThatThrownBy(() -> run("tx", 1, 1))
-                .hasMessageContaining("some of tnkmds")
+                .hasMessageContaining("use letters from tnkmds")
                 .hasMessageContaining("not tx");
         assertThatThrownBy(() -> run("", 1, 1)).hasMessageContaining("at least one of tnkmds");
     }

@@ -137,7 +137,7 @@ class DetectorTest {
                     .hasMessageContaining("cluster.detector");
         }
         assertThatThrownBy(() -> ScenarioYaml.read("x.yaml", "cluster: { detector: perfekt }"))
-                .hasMessageStartingWith("x.yaml, line 1, column 22: detector is timeout, perfect or");
+                .hasMessageStartingWith("x.yaml, line 1, column 22: detector must be timeout, perfect or");
     }
 
     @Test

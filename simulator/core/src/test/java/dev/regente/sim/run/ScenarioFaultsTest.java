@@ -120,19 +120,19 @@ class ScenarioFaultsTest {
                 + "  - { when: started(3), after: 9ms, " + fault + " }\n");
         assertThat(missed.missedFaults())
                 .extracting(MissedFault::why)
-                .containsExactly("no node led at 9ms", "no node led at 10ms");
+                .containsExactly("there was no leader at 9ms", "there was no leader at 10ms");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "crash: 1 | no such node was running at 3s",
+                "crash: 1 | none of its target nodes was running at 3s",
                 "crash: [1, 2], for: 1s | ",
-                "pause: 1, for: 1s | no such node was running at 3s",
-                "restart: 2 | no such node was down at 3s",
+                "pause: 1, for: 1s | none of its target nodes was running at 3s",
+                "restart: 2 | none of its target nodes was down at 3s",
                 "restart: all | ",
-                "wipe: 2 | no such node was down at 3s",
+                "wipe: 2 | none of its target nodes was down at 3s",
                 "wipe: 1 | ",
                 "slow-disk: 1, by: 1ms | "
             })

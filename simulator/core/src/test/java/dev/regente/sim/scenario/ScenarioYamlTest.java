@@ -202,69 +202,91 @@ class ScenarioYamlTest {
                 mistake(
                         "name: a\nnetwork:\n  latency: 1ms\n  jitter: 2ms\n",
                         "line 4, column 3: unknown key \"jitter\""),
-                mistake("seed: 1\nseed: 2\n", "line 2, column 1: the key \"seed\" is here twice"),
-                mistake("seed: four\n", "line 1, column 7: \"four\" is no whole number"),
-                mistake("until: 5\n", "line 1, column 8: \"5\" is no duration; write one like 500ms or 2s (units: "),
-                mistake("until: 0\n", "line 1, column 8: must be greater than 0"),
-                mistake("cluster:\n  nodes: 0\n", "line 2, column 10: nodes is from 1 to 1000000, not 0"),
-                mistake("cluster:\n  nodes: 2\n  ids: [1]\n", "line 3, column 3: either nodes or ids"),
+                mistake("seed: 1\nseed: 2\n", "line 2, column 1: the key \"seed\" appears twice"),
+                mistake("seed: four\n", "line 1, column 7: \"four\" is not a whole number"),
+                mistake(
+                        "until: 5\n",
+                        "line 1, column 8: \"5\" is not a valid duration; write it like 500ms or 1.5s (units: "),
+                mistake("until: 0\n", "line 1, column 8: the duration must be greater than 0"),
+                mistake("cluster:\n  nodes: 0\n", "line 2, column 10: nodes must be between 1 and 1000000, not 0"),
+                mistake(
+                        "cluster:\n  nodes: 2\n  ids: [1]\n",
+                        "line 3, column 3: give either cluster.nodes or cluster.ids"),
                 mistake("cluster:\n  ids: [1, 1]\n", "listed twice"),
-                mistake("cluster:\n  safety: safest\n", "line 2, column 11: safety is one of classic, tokens, leased"),
+                mistake(
+                        "cluster:\n  safety: safest\n",
+                        "line 2, column 11: safety must be one of classic, tokens, leased"),
                 mistake(
                         "cluster:\n  preemption: { after: 3s }\n",
                         "line 2, column 17: unknown key \"after\"; did you mean \"afterStable\"? (known here: afterStable)"),
-                mistake("cluster: { preemption: never }\n", "preemption is sticky, manual or { afterStable: 3s }; not"),
+                mistake(
+                        "cluster: { preemption: never }\n",
+                        "preemption must be sticky, manual or { afterStable: 3s }; not"),
                 mistake("cluster: { detector: { eventualy-perfect: 3s } }\n", "did you mean \"eventually-perfect\"?"),
-                mistake("faults:\n  - { at: 1s, heal: 2s }\n", "line 2, column 21: heal: all ends every partition"),
+                mistake(
+                        "faults:\n  - { at: 1s, heal: 2s }\n",
+                        "line 2, column 21: as a fault of its own, heal accepts only \"all\""),
                 mistake("expect: { always: leads(0) }\n", "a node id is 1 or more, not 0"),
-                mistake("network:\n  loss: 101%\n", "line 2, column 9: \"101%\": from 0% to 100%"),
+                mistake(
+                        "network:\n  loss: 101%\n",
+                        "line 2, column 9: \"101%\" is not a valid probability; it must be between 0% and 100%"),
                 mistake(
                         "network:\n  latency: {uniform: [5ms, 1ms]}\n",
-                        "line 2, column 13: uniform goes from the shorter"),
+                        "line 2, column 13: uniform needs two durations, the shorter one first"),
                 mistake(
                         "network:\n  latency: { measured: rtt.csv }\n",
-                        "x.yaml, line 2, column 24: a file cannot be read here; `sim run --record FILE`"),
+                        "x.yaml, line 2, column 24: the scenario refers to a file, but files cannot be read here; `sim run --record FILE`"),
                 mistake(
                         "network: { topology: star }\n",
-                        "line 1, column 22: topology is complete, torus, { random: 4 }"),
+                        "line 1, column 22: topology must be complete, torus, { random: 4 }"),
                 mistake(
                         "network: { topology: torus }\n",
-                        "line 1, column 22: a torus has sides of at least 3 nodes, which 3 nodes cannot form; take 9"),
+                        "line 1, column 22: 3 nodes cannot form a torus, which needs at least 3 full rows and columns; use 9 nodes"),
                 mistake(
                         "cluster: { nodes: 14 }\nnetwork: { topology: torus }\n",
-                        "which 14 nodes cannot form; take 12 or 15"),
-                mistake("network: { topology: { random: 3 } }\n", "each of 3 nodes has at most 2 neighbours, not 3"),
+                        "14 nodes cannot form a torus, which needs at least 3 full rows and columns; use 12 or 15 nodes"),
+                mistake(
+                        "network: { topology: { random: 3 } }\n",
+                        "in a cluster of 3 nodes, a node can have at most 2 neighbours, not 3"),
                 mistake("network: { topology: { links: [1--2] } }\n", "no path leads from node 1 to node 3"),
                 mistake(
                         "network: { topology: { links: [1--4] } }\n",
-                        "a link names node 4, which is none of the 3 nodes"),
-                mistake("network: { topology: { links: [1->2] } }\n", "write the link between two nodes like 1--2"),
+                        "a link names node 4, which is not among the 3 nodes"),
+                mistake(
+                        "network: { topology: { links: [1->2] } }\n",
+                        "write a two-way link between two nodes, like 1--2"),
                 mistake(
                         "network: { regions: { a: [1, 2], b: 3 } }\n",
-                        "there is no latency from a to b; between needs"),
+                        "there is no latency from a to b; network.between needs"),
                 mistake("network: { regions: { a: [1, 2] } }\n", "line 1, column 12: node 3 is in no region"),
                 mistake("network: { regions: { a: [1, 2], b: [2, 3] } }\n", "node 2 is in two regions"),
                 mistake("network: { regions: { a: [1, 2, 3, 4] } }\n", "regions names node 4, which does not exist"),
                 mistake(
                         "network: { regions: { a: [1, 2, 3] }, between: { a--c: 1ms } }\n",
-                        "between names the region \"c\", which is none of [a]"),
+                        "network.between names the unknown region \"c\"; the regions are [a]"),
                 mistake(
                         "network: { regions: { a: 1, b: [2, 3] }, between: { a--b: 1ms, b->a: 2ms } }\n",
                         "there are 2 latencies from b to a"),
-                mistake("clocks:\n  drift: 20%\n", "drift is from 0"),
+                mistake("clocks:\n  drift: 20%\n", "clock drift must be at least 0 and below 10 %"),
                 mistake(
                         "faults:\n  - { at: 1s, crash: 9 }\n",
                         "line 2, column 5: a fault names node 9, which does not exist"),
                 mistake(
                         "faults:\n  - { at: 1s, crash: 1 }\n  - { at: 2s, crsh: 1 }\n",
                         "line 3, column 15: unknown key \"crsh\"; did you mean \"crash\"?"),
-                mistake("faults:\n  - { at: 1s, crash: nobody }\n", "line 2, column 22: an id, a list of ids, leader"),
+                mistake("faults:\n  - { at: 2s, recover: 1 }\n", "unknown key \"recover\"; did you mean \"restart\"?"),
+                mistake("faults:\n  - { at: 2s, kill: 1 }\n", "unknown key \"kill\"; did you mean \"crash\"?"),
+                mistake(
+                        "faults:\n  - { at: 1s, crash: nobody }\n",
+                        "line 2, column 22: the target of a fault must be a node id, a list of ids, leader"),
                 mistake("faults:\n  - { at: 1s, pause: 1 }\n", "line 2, column 5: this fault needs \"for\""),
-                mistake("faults:\n  - { at: 1s, cut: 1-2 }\n", "line 2, column 20: \"1-2\" is no link; write 3->4"),
+                mistake(
+                        "faults:\n  - { at: 1s, cut: 1-2 }\n",
+                        "line 2, column 20: \"1-2\" is not a valid link; write 3->4"),
                 mistake(
                         "faults:\n  - { at: 9s, partition: [[1], [2]], heal: 2s }\n",
-                        "line 2, column 5: heal is a moment after"),
-                mistake("faults:\n  - { crash: 1 }\n", "line 2, column 5: this fault needs a moment"),
+                        "line 2, column 5: \"heal\" must be a time later than \"at\""),
+                mistake("faults:\n  - { crash: 1 }\n", "line 2, column 5: this fault needs a start time"),
                 mistake("name: [\n", "this is not YAML"),
                 mistake("", "the file is empty"),
                 mistake("just text\n", "line 1, column 1: keys with values are expected here"),
@@ -272,16 +294,20 @@ class ScenarioYamlTest {
                 mistake("name: x\ncluster:\n\u00A0\u00A0nodes: 3\n", "line 3, column 1: this is a no-break space"),
                 mistake("name: x\ncluster: { nodes:\u00A03 }\n", "a no-break space"),
                 mistake("name: x\n\tseed: 2\n", "line 2, column 1: a tab cannot indent YAML; use spaces"),
-                mistake("name: x\nseed: 1\0\n", "line 2, column 8: a character that YAML does not allow"),
-                mistake("until: 5sec\n", "is no duration"),
-                mistake("until: -5s\n", "line 1, column 8: \"-5s\": a time is never negative"),
+                mistake("name: x\nseed: 1\0\n", "line 2, column 8: this character is not allowed in YAML"),
+                mistake("until: 5sec\n", "is not a valid duration"),
+                mistake("until: -5s\n", "line 1, column 8: \"-5s\" is not a valid duration, because it is negative"),
                 mistake(
                         "faults:\n  - { at: 1s, partition: [[1, 2], [2, 3]] }\n",
                         "node 2 is in two groups of the partition"),
                 mistake("faults:\n  - { at: 1s, crash: 1, pause: 2 }\n", "this one has crash and pause"),
                 mistake("faults:\n  - { at: 1s, crash: 1, by: 2s }\n", "line 2, column 25: unknown key \"by\""),
-                mistake("faults:\n  - { match: COORDINATOR 1->2, do: lose }\n", "do is drop, delay 50ms"),
-                mistake("faults:\n  - { match: COORDINATOR 1->2, do: delay }\n", "do is drop, delay 50ms"),
+                mistake(
+                        "faults:\n  - { match: COORDINATOR 1->2, do: lose }\n",
+                        "\"do\" must be drop, duplicate, corrupt, hold or a delay"),
+                mistake(
+                        "faults:\n  - { match: COORDINATOR 1->2, do: delay }\n",
+                        "\"do\" must be drop, duplicate, corrupt, hold or a delay"),
                 mistake("faults:\n  - { when: elcted(1), crash: 1 }\n", "did you mean \"elected\"?"),
                 mistake("faults:\n  - { when: follows(1), crash: 1 }\n", "follows takes a node and a node"),
                 mistake("faults:\n  - { when: crashed(7), crash: 1 }\n", "a fault names node 7"),
@@ -294,12 +320,14 @@ class ScenarioYamlTest {
                         "line 1, column 24: unknown key \"los\"; did you mean \"loss\"?"),
                 mistake(
                         "faults: [{ at: 1s, crash: 1 }]\nsweep: { faults.0.at: [2s, soon] }\n",
-                        "line 2, column 28: \"soon\" is no duration"),
-                mistake("sweep: { network.loss: [1%, 200%] }\n", "\"200%\": from 0% to 100%"),
-                mistake("sweep: { seeds: 5..1 }\n", "seeds go from a smaller to a larger"),
-                mistake("cluster: { starters: some }\n", "starters is a list of ids, like [2], or all"),
+                        "line 2, column 28: \"soon\" is not a valid duration"),
+                mistake(
+                        "sweep: { network.loss: [1%, 200%] }\n",
+                        "\"200%\" is not a valid probability; it must be between 0% and 100%"),
+                mistake("sweep: { seeds: 5..1 }\n", "seeds must be a range from a smaller to a larger"),
+                mistake("cluster: { starters: some }\n", "starters must be a list of ids, like [2], or all"),
                 mistake("cluster: { initial-leader: 4, down: [3] }\n", "names node 4, which does not exist"),
-                mistake("workload:\n  rate: 20\n", "line 2, column 9: \"20\" is no rate"));
+                mistake("workload:\n  rate: 20\n", "line 2, column 9: \"20\" is not a valid rate"));
     }
 
     @Test
@@ -326,10 +354,10 @@ class ScenarioYamlTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "cluster.nodes=none | --set cluster.nodes=none: \"none\" is no whole number",
+                "cluster.nodes=none | --set cluster.nodes=none: \"none\" is not a whole number",
                 "cluster.node=5 | --set cluster.node=5: unknown key \"node\"; did you mean \"nodes\"?",
                 "nodse=5 | --set nodse=5: unknown key \"nodse\"; did you mean",
-                "faults.3.at=5s | --set faults.3.at=5s: \"3\" is no place in a list of 1",
+                "faults.3.at=5s | --set faults.3.at=5s: \"3\" is not a valid index for a list of length 1",
                 "nodes | --set takes key=value",
                 "nodes= | --set nodes=: there is no value"
             })

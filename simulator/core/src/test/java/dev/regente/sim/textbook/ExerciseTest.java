@@ -142,9 +142,9 @@ class ExerciseTest {
     @ValueSource(strings = {"le-lann", "bully-1982"})
     void otherAlgorithmsRefuseWhatTheyWouldGetWrong(String algorithm) {
         assertThatThrownBy(() -> Exercise.run(scenario(algorithm + ", ids: [0,1]", null)))
-                .hasMessageContaining("ids from 0 are for");
+                .hasMessageContaining("id 0 is allowed only for");
         assertThatThrownBy(() -> Exercise.run(scenario(algorithm, "{at: 1ms, elect: 1}")))
-                .hasMessageContaining("elect is for");
+                .hasMessageContaining("the fault \"elect\" works only with");
     }
 
     @ParameterizedTest

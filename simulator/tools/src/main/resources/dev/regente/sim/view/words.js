@@ -57,6 +57,7 @@ const Words = {
     [/^takes (\S+) s for each event/, "leva $1 s em cada evento"], [/^clock jumps ahead by (\S+) s/, "o relógio salta $1 s à frente"],
     [/^clock runs (\S+) ppm too fast/, "o relógio anda $1 ppm rápido demais"], [/lost by hand/, "perdida à mão"], [/ all lead\b/, ": todos lideram"],
     [/ (\S+) and (\S+) both lead\b/, " $1 e $2 lideram os dois"], [/ at (\d\S*) s\b/, " em $1 s"], [/must always hold/, "deve valer sempre"], [/outside the assumptions/, "fora das hipóteses"],
+    [/not a failure;/, "não é uma falha;"], [/this algorithm or safety level does not guarantee the property/, "este algoritmo ou nível de garantia não assegura a propriedade"],
     [/(\S+) from (n\d+) to (n\d+) was lost/, "$1 de $2 a $3 se perdeu"], [/^nothing runs there/, "nada roda ali"], [/^it runs under the id of another/, "ele roda com o número de outro"],
     [/^the link is cut/, "o enlace está cortado"], [/^damaged: the checksum does not fit/, "danificada: a soma de verificação não confere"],
   ],

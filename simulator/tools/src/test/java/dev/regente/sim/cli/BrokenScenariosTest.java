@@ -37,10 +37,13 @@ class BrokenScenariosTest extends CommandTest {
                 "name: x\nclutser: { nodes: 3 }\n",
                 "line 2, column 1: unknown key \"clutser\"; did you mean \"cluster\"?");
         assertRejected(
-                "network:\n  latency: 5 parsecs\n", "line 2, column 12: \"5 parsecs\" is no duration; write one like");
+                "network:\n  latency: 5 parsecs\n",
+                "line 2, column 12: \"5 parsecs\" is not a valid duration; write it like");
         assertRejected(
                 "faults:\n  - { at: 1s, crash: 7 }\n", "line 2, column 5: a fault names node 7, which does not exist");
-        assertRejected("faults:\n  - { at: -1s, crash: 1 }\n", "line 2, column 11: \"-1s\": a time is never negative");
+        assertRejected(
+                "faults:\n  - { at: -1s, crash: 1 }\n",
+                "line 2, column 11: \"-1s\" is not a valid duration, because it is negative");
         assertRejected(
                 "faults:\n  - { at: 1s, partition: [[1, 2], [2, 3]] }\n", "node 2 is in two groups of the partition");
         assertRejected("", "the file is empty");

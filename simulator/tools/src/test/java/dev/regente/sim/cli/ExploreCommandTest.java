@@ -215,7 +215,7 @@ class ExploreCommandTest extends CommandTest {
         "principal-returns, --ticks=any, ticks is from 0 to 30",
         "principal-returns, --slow-disk=2, 'slow-disk is 0 or 1, not 2'",
         "principal-returns, --network=odd, 'multiset, set or fifo'",
-        "principal-returns, --without=odd, there is no rule"
+        "principal-returns, --without=odd, unknown rule"
     })
     void invalidInputGivesStatusTwoAndOneLine(String name, String option, String message) {
         assertThat(sim("explore", name, option)).isEqualTo(2);

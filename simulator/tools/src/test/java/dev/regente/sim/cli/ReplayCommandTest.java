@@ -216,17 +216,19 @@ class ReplayCommandTest extends CommandTest {
     void damagedFileGivesOneLine() throws IOException {
         String text = Files.readString(file);
         assertRejected(text.substring(0, text.length() / 2), "the recorded run is cut off: its last line is missing");
-        assertRejected(text.replace("digest ", "digest 0"), "the recorded run is damaged: its checksum does not fit");
+        assertRejected(text.replace("digest ", "digest 0"), "the recorded run is damaged: its checksum does not match");
         String other =
                 text.substring(0, text.lastIndexOf("\nend ") + 1).replaceFirst("digest [0-9a-f]{4}", "digest 0000");
         CRC32 crc = new CRC32();
         crc.update(other.getBytes(StandardCharsets.UTF_8));
         assertRejected(
                 other + String.format(Locale.ROOT, "end %08x%n", crc.getValue()),
-                "the scenario does not fit its digest");
-        assertRejected(text.replace("regente-run 4", "regente-run 7"), "recorded by another version (regente-run 7)");
-        assertRejected("name: a scenario\n", "this is no recorded run");
-        assertRejected("", "this is no recorded run");
+                "the scenario in the recorded run does not match its digest");
+        assertRejected(
+                text.replace("regente-run 4", "regente-run 7"),
+                "recorded by another version of Regente, in the format \"regente-run 7\"");
+        assertRejected("name: a scenario\n", "this is not a recorded run");
+        assertRejected("", "this is not a recorded run");
         Path binary = folder.resolve("binary.run");
         Files.write(
                 binary, new byte[] {'r', 'e', 'g', 'e', 'n', 't', 'e', '-', 'r', 'u', 'n', ' ', '1', '\n', -1, -2, 0});
@@ -238,7 +240,7 @@ class ReplayCommandTest extends CommandTest {
                 to.write(block);
             }
         }
-        assertRejected(large, "this is no recorded run");
+        assertRejected(large, "this is not a recorded run");
         assertRejected(folder, "is a directory; name a .run file in it");
         assertRejected(folder.resolve("nowhere.run"), "there is no file ");
     }

@@ -116,7 +116,7 @@ class RoundOptionsTest extends CommandTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --set ids=[0,1,2,3,4,5,6,7,8,9,10,11,12] | choose a part, like --nodes 0,1,2
+            --set ids=[0,1,2,3,4,5,6,7,8,9,10,11,12] | select some, like --nodes 0,1,2
             --nodes 0,1                              | there is no node 1
             --rounds 3..2                            | --rounds is a range
             --rounds 50..60                          | there is no round 50; the last is 7

@@ -180,9 +180,9 @@ class SimCommandTest extends CommandTest {
         assertThat(out.toString().lines().filter(line -> line.startsWith("did not happen: ")))
                 .containsExactly(
                         "did not happen: { when: elected(2), crash: 3 }; elected(2) never came true",
-                        "did not happen: { when: elected(3), times: 2, crash: 2 }; elected(3) came true 1 of 2 times",
+                        "did not happen: { when: elected(3), times: 2, crash: 2 }; elected(3) came true only 1 of the required 2 times",
                         "did not happen: { when: elected(3), after: 5s, crash: 1 }; the run ended at 2s (until),"
-                                + " before its time had come");
+                                + " before the fault was due");
         assertThat(sim("run", file.toString(), "--json", json.toString())).isZero();
         JsonNode missed = new ObjectMapper().readTree(json.toFile()).get("missedFaults");
         assertThat(missed).hasSize(3);
@@ -206,11 +206,11 @@ class SimCommandTest extends CommandTest {
         Path bad = Files.writeString(folder.resolve("bad.yaml"), "name: x\nnodes: 5\n");
         assertRejected("line 2, column 1: unknown key \"nodes\"", "run", bad.toString());
         Path unknown = Files.writeString(folder.resolve("unknown.yaml"), "system: none-such\n");
-        assertRejected("there is no system \"none-such\" here", "run", unknown.toString());
+        assertRejected("there is no system \"none-such\"; available systems", "run", unknown.toString());
         Path algorithm = Files.writeString(folder.resolve("algorithm.yaml"), "cluster: { algorithm: le-lan }\n");
         assertRejected("did you mean \"le-lann\"? (known: bully, ring,", "run", algorithm.toString());
         assertRejected("there is no file", "replay", folder.resolve("gone.run").toString());
-        assertRejected("this is no recorded run", "replay", bad.toString());
+        assertRejected("this is not a recorded run", "replay", bad.toString());
         Path binary = Files.write(folder.resolve("binary.run"), new byte[] {(byte) 0xC3, 0x28, 0, 1});
         assertRejected("", "replay", binary.toString());
         assertRejected("", "run", binary.toString());

@@ -85,8 +85,8 @@ class SweepCommandTest extends CommandTest {
             delimiter = '|',
             value = {
                 "cluster.nodes=3,3 | cluster.drift=0 | cluster.nodes has the value 3 twice",
-                "seed=1,2 | network.loss=0% | seed is no axis",
-                "nodes=3,5 | cluster.nodes=4 | cluster.nodes is there twice",
+                "seed=1,2 | network.loss=0% | cannot be swept like other keys",
+                "nodes=3,5 | cluster.nodes=4 | cluster.nodes is given twice",
             })
     void invalidAxisIsRejected(String one, String other, String message) {
         assertThat(sim("sweep", "heartbeats", "--vary", one, "--vary", other, "--out", directory.toString()))

@@ -223,7 +223,8 @@ class DataFolderTest {
     void artifactOfASweepOverFilesRepeatsWithoutThem() throws IOException {
         String yaml = "cluster: { nodes: 4 }\nsweep: { topology: [torus, { links: b.txt }], seeds: 0..1 }\n";
         Files.writeString(folder.resolve("b.txt"), "1 2\n2 3\n3 4\n");
-        assertThatThrownBy(() -> source(yaml).scenario()).hasMessageContaining("a torus has sides of at least 3");
+        assertThatThrownBy(() -> source(yaml).scenario())
+                .hasMessageContaining("cannot form a torus, which needs at least 3");
         SweepPlan plan = new SweepPlan(source(yaml.replace("torus", "complete")), List.of(), null);
         Path results = folder.resolve("x.shard");
         new SweepRunner(plan, Shard.WHOLE, results, folder, 0, 1).run(progress -> {});

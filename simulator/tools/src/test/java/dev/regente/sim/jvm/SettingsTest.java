@@ -97,12 +97,12 @@ class SettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            patience: 7         | cluster.settings.patience: "7" is no duration
-            patience: [7ms]     | cluster.settings.patience: "[7ms]" is no duration
-            patience: { a: 1 }  | a setting is a number, a duration, true or false, a text, or a list of these
-            patience: [[1]]     | a setting is a number, a duration, true or false, a text, or a list of these
-            term: often         | cluster.settings.term: "often" is no whole number
-            'a b: 1'            | "a b" is no name of a setting
+            patience: 7         | cluster.settings.patience: "7" is not a valid duration
+            patience: [7ms]     | cluster.settings.patience: "[7ms]" is not a valid duration
+            patience: { a: 1 }  | a setting must be a number, a duration, true or false, a text, or a list of these
+            patience: [[1]]     | a setting must be a number, a duration, true or false, a text, or a list of these
+            term: often         | cluster.settings.term: "often" is not a whole number
+            'a b: 1'            | "a b" is not a valid setting name
             """)
     void invalidSettingIsNamedInTheError(String setting, String message) {
         assertThatThrownBy(() -> run(", settings: { " + setting + " }"))
@@ -122,11 +122,11 @@ class SettingsTest {
             weights: 3                     | 0.5 false none [3] []
             delays: [5ms, 0]               | 0.5 false none [] [5000000, 0]
             names: [a b, "c, \\"d\\" \\\\", e] | 0.5 false none [] []a b/c, "d" \\/e
-            share: NaN                     | cluster.settings.share: "NaN" is no number; write one like 0.25 or 25%
+            share: NaN                     | cluster.settings.share: "NaN" is not a number; write a value like 0.25 or 25%
             eager: yes                     | cluster.settings.eager: "yes" is neither true nor false
-            weights: [3, x]                | cluster.settings.weights: "x" is no whole number
-            delays: [5]                    | cluster.settings.delays: "5" is no duration
-            weight: 3                      | there is no "weight" for this algorithm; it knows share, eager, name
+            weights: [3, x]                | cluster.settings.weights: "x" is not a whole number
+            delays: [5]                    | cluster.settings.delays: "5" is not a valid duration
+            weight: 3                      | unknown setting "weight"; known settings of this algorithm: share, eager, name
             """)
     void settingMayHaveAnyType(String setting, String message) {
         Scenario scenario = scenario("class:" + Typed.class.getName(), ", settings: { " + setting + " }");

@@ -117,7 +117,8 @@ class InitialLeaderTest {
         Scenario minority = scenario("safety: leased, initial-leader: 1, down: [2, 3, 4]", "");
         assertThatThrownBy(() -> new ScenarioRun(minority).run())
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("initial-leader 1 cannot be elected, with 3 of 5 nodes down");
+                .hasMessageContaining(
+                        "initial-leader 1 cannot be elected before the run, even in a network without faults (3 of 5 nodes down)");
     }
 
     @Test

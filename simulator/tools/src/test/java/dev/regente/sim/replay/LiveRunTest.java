@@ -204,7 +204,7 @@ class LiveRunTest {
     void votersOfATextbookClusterStay() {
         LiveRun run = bully("classic");
         assertThat(run.changesMembers()).isFalse();
-        assertThatThrownBy(() -> run.move(Move.Action.LEAVE, 4, 0)).hasMessageContaining("at classic");
+        assertThatThrownBy(() -> run.move(Move.Action.LEAVE, 4, 0)).hasMessageContaining("and safety classic");
         assertThat(run.moves()).isEmpty();
     }
 
@@ -268,8 +268,8 @@ class LiveRunTest {
         Move move = new Move(12, Move.Action.PAUSE, 3, 1_000);
         assertThat(Move.parse(move.toString())).isEqualTo(move);
         assertThat(Move.parse("12 lose 345")).isEqualTo(new Move(12, Move.Action.LOSE, 345, 0));
-        assertThatThrownBy(() -> Move.parse("12 burn 3")).hasMessageContaining("is no move");
-        assertThatThrownBy(() -> Move.parse("-1 lose 3")).hasMessageContaining("is no move");
+        assertThatThrownBy(() -> Move.parse("12 burn 3")).hasMessageContaining("is not a valid manual step");
+        assertThatThrownBy(() -> Move.parse("-1 lose 3")).hasMessageContaining("is not a valid manual step");
     }
 
     /** A prepared return gives the same run as one from the start: before, between and after the moves, and in pieces. */

@@ -137,11 +137,11 @@ class RunFileTest {
     @Test
     void damagedFileIsRejected() {
         String text = RunFile.of(failing()).write();
-        assertRejected("hello\n", "this is no recorded run");
-        assertRejected("", "this is no recorded run");
+        assertRejected("hello\n", "this is not a recorded run");
+        assertRejected("", "this is not a recorded run");
         assertRejected(text.replace("regente-run 4", "regente-run 9"), "recorded by another version");
         assertRejected(text.substring(0, text.length() / 2), "cut off");
-        assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not fit");
+        assertRejected(text.replace("seed: ", "seed: 1"), "checksum does not match");
         for (int at = 20; at < text.length(); at += 97) {
             char flipped = text.charAt(at) == 'x' ? 'y' : 'x';
             String changed = text.substring(0, at) + flipped + text.substring(at + 1);

@@ -69,13 +69,13 @@ class NfdSTest {
     @ValueSource(strings = {"heartbeat: off", "heartbeat: 100ms, timeout: 99ms"})
     void timesThatMakeNoSenseAreNamed(String cluster) {
         assertThat(run(cluster, "").firstFailure())
-                .contains("needs a cluster.heartbeat, and a cluster.timeout that is not shorter");
+                .contains("needs cluster.heartbeat to be set, and cluster.timeout to be at least as long");
     }
 
     @Test
     void unknownSettingIsRejected() {
         assertThatThrownBy(() -> run("settings: { delta: 50ms }", ""))
                 .isInstanceOf(ScenarioException.class)
-                .hasMessageContaining("there is no \"delta\" for this algorithm; it knows none");
+                .hasMessageContaining("unknown setting \"delta\"; known settings of this algorithm: none");
     }
 }

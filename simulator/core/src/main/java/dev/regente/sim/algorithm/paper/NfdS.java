@@ -57,7 +57,7 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
         setting.only();
         if (etaNanos == 0 || deltaNanos < 0) {
             throw new ScenarioException(
-                    "NFD-S needs a cluster.heartbeat, and a cluster.timeout that is not shorter than it");
+                    "NFD-S needs cluster.heartbeat to be set, and cluster.timeout to be at least as long as the heartbeat");
         }
     }
 

@@ -47,7 +47,7 @@ public record Setting(
     /** Rejects an index that is not this node's. */
     public Setting {
         if (!nodes.get(index).equals(self)) {
-            throw new IllegalArgumentException("node " + self + " is not at place " + index + " of " + nodes);
+            throw new IllegalArgumentException("node " + self + " is not at index " + index + " of " + nodes);
         }
     }
 
@@ -182,8 +182,9 @@ public record Setting(
     public void only(String... known) {
         for (String name : settings.keySet()) {
             if (!List.of(known).contains(name)) {
-                throw new ScenarioException("cluster.settings: there is no \"" + name
-                        + "\" for this algorithm; it knows " + (known.length == 0 ? "none" : String.join(", ", known)));
+                throw new ScenarioException(
+                        "cluster.settings: unknown setting \"" + name + "\"; known settings of this algorithm: "
+                                + (known.length == 0 ? "none" : String.join(", ", known)));
             }
         }
     }
@@ -197,7 +198,7 @@ public record Setting(
         try {
             return parse.apply(text);
         } catch (NumberFormatException e) {
-            throw new ScenarioException("cluster.settings." + name + ": \"" + text + "\" is no whole number");
+            throw new ScenarioException("cluster.settings." + name + ": \"" + text + "\" is not a whole number");
         } catch (IllegalArgumentException e) {
             throw new ScenarioException("cluster.settings." + name + ": " + e.getMessage());
         }
@@ -207,7 +208,7 @@ public record Setting(
         boolean share = text.endsWith("%");
         String number = share ? text.substring(0, text.length() - 1) : text;
         if (!number.matches("[+-]?[0-9]+(\\.[0-9]+)?([eE][+-]?[0-9]{1,3})?")) {
-            throw new IllegalArgumentException("\"" + text + "\" is no number; write one like 0.25 or 25%");
+            throw new IllegalArgumentException("\"" + text + "\" is not a number; write a value like 0.25 or 25%");
         }
         return Double.parseDouble(number) / (share ? 100 : 1);
     }

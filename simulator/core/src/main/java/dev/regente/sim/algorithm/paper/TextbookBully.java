@@ -71,7 +71,7 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         lower = setting.lower();
         String form = setting.text(FORM, TANENBAUM);
         if (!form.equals(TANENBAUM) && !form.equals(COULOURIS)) {
-            throw new ScenarioException("cluster.settings.form is tanenbaum or coulouris, not \"" + form + "\"");
+            throw new ScenarioException("cluster.settings.form must be tanenbaum or coulouris, not \"" + form + "\"");
         }
         skipsKnownDead = form.equals(COULOURIS);
     }
