@@ -32,7 +32,10 @@ import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.function.Function;
 
-/** All election algorithms except the election library's own {@code bully} and {@code ring} with a failure detector. */
+/**
+ * The catalogue of simulated election algorithms, by the name that a scenario gives in {@code cluster.algorithm}. It
+ * does not include the election library's own {@code bully} and {@code ring} with a failure detector.
+ */
 public final class Algorithms {
     private static final Map<String, Set<Assumption>> CRASH_STOP = oneLeader(
             Assumption.NO_LOSS,
@@ -141,12 +144,14 @@ public final class Algorithms {
     /** The prefix that selects a kernel by its class: {@code class:edu.example.MyKernel}. */
     static final String CLASS_PREFIX = "class:";
 
-    /** The prefix that selects a kernel in a child process, whose program the command line names: {@code process:bully}. */
+    /**
+     * The prefix that selects a kernel in a child process, whose program the command line names: {@code process:bully}.
+     */
     static final String PROCESS_PREFIX = "process:";
 
     private Algorithms() {}
 
-    /** An algorithm in which any node can send to any other, or to its neighbours. */
+    /** Defines an algorithm in which a node can send to any other node, or to its neighbours in the topology. */
     private static SimulatedAlgorithm fullyConnected(
             String name,
             String description,
@@ -155,7 +160,7 @@ public final class Algorithms {
         return new PaperAlgorithm(name, description, claims, false, true, kernel);
     }
 
-    /** An algorithm on a ring, without the nodes that are down from the start. */
+    /** Defines a ring algorithm. Nodes that are down from the start are left out of the ring. */
     private static SimulatedAlgorithm ring(
             String name,
             String description,
@@ -164,7 +169,10 @@ public final class Algorithms {
         return new PaperAlgorithm(name, description, claims, true, true, kernel);
     }
 
-    /** A majority confirms the leader. Nodes start an election at time 0 only if the scenario says so. */
+    /**
+     * Defines an algorithm in which a majority confirms the leader. Nodes start an election at time 0 only if the
+     * scenario says so.
+     */
     private static SimulatedAlgorithm majority(
             String name, String description, Function<Setting, ? extends Kernel<?>> kernel) {
         Set<Assumption> safe = EnumSet.of(Assumption.HONEST_DISK, Assumption.NO_DISK_LOSS, Assumption.OWN_IDENTITY);
@@ -178,7 +186,7 @@ public final class Algorithms {
     }
 
     private static SimulatedAlgorithm ownKernel(String algorithm) {
-        // not findFirst(), which the browser's ServiceLoader lacks
+        // The browser's ServiceLoader has no findFirst(), so this uses the iterator.
         Iterator<KernelClasses> providers = ServiceLoader.load(
                         KernelClasses.class, KernelClasses.class.getClassLoader())
                 .iterator();
@@ -203,16 +211,16 @@ public final class Algorithms {
         return ALL;
     }
 
-    /** Whether the cluster runs a built-in algorithm whose messages travel round a ring. */
+    /** Returns whether the cluster runs a built-in algorithm whose messages travel round a ring. */
     public static boolean isRing(Scenario.Cluster cluster) {
         return cluster.algorithm().equals("ring")
                 || ALL.stream()
                         .anyMatch(each -> each.name().equals(cluster.algorithm())
                                 && (each instanceof ClassicRingAlgorithm
-                                        || (each instanceof PaperAlgorithm paper && paper.closed())));
+                                        || (each instanceof PaperAlgorithm paper && paper.ring())));
     }
 
-    /** Whether the cluster runs a kernel class that the scenario names. */
+    /** Returns whether the cluster runs a kernel class that the scenario names. */
     public static boolean namesKernelClass(Scenario.Cluster cluster) {
         return cluster.algorithm().startsWith(CLASS_PREFIX);
     }
@@ -225,14 +233,15 @@ public final class Algorithms {
                 : Optional.empty();
     }
 
-    /** Whether the cluster runs a user's kernel: a class, or a program. */
+    /** Returns whether the cluster runs a user's kernel: a class, or a program. */
     public static boolean namesOwnKernel(Scenario.Cluster cluster) {
         return namesKernelClass(cluster) || processName(cluster).isPresent();
     }
 
     /**
-     * Returns the algorithm that a cluster names, or the user's kernel that it names. Without a failure detector, {@code
-     * bully} and {@code ring} are the textbook's Bully and list ring. Empty if the election library runs the algorithm.
+     * Returns the algorithm that a cluster names, or the user's kernel that it names. Without a failure detector,
+     * {@code bully} and {@code ring} are the textbook's Bully and list ring. Empty if the election library runs the
+     * algorithm.
      *
      * @throws dev.regente.sim.scenario.ScenarioException if the named class is not a kernel
      */

@@ -9,7 +9,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Runs kernels of the election library's level {@code classic}, with a failure-detector oracle if there is one. */
+/**
+ * A simulated program whose nodes run Bully or Ring at the safety level {@code classic}, where no majority confirms the
+ * leader. If the scenario asks for a perfect failure detector, each kernel is wrapped in a {@link DetectorKernel}.
+ */
 public final class ClassicProgram implements Program {
 
     private final Scenario.Cluster cluster;
@@ -25,12 +28,21 @@ public final class ClassicProgram implements Program {
         Kernel<ElectionMessage> make(NodeId node, boolean first);
     }
 
-    /** @param connected whether kernels receive events about their connections */
+    /**
+     * Creates the program.
+     *
+     * @param connected whether kernels are notified when a connection opens or closes
+     */
     public ClassicProgram(Scenario.Cluster cluster, boolean connected, Maker kernels) {
         this(cluster, connected, false, kernels);
     }
 
-    /** Creates the program of a ring; {@code connected} as above. */
+    /**
+     * Creates the program for a ring. A large ring starts with its connections open, to avoid an event for each pair of
+     * nodes.
+     *
+     * @param connected whether kernels are notified when a connection opens or closes
+     */
     public static ClassicProgram ofRing(Scenario scenario, boolean connected, Maker kernels) {
         Scenario.Cluster cluster = scenario.cluster();
         boolean startsConnected = cluster.ids().size() > MOST_ANNOUNCED

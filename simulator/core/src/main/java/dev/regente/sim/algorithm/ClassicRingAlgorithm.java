@@ -20,20 +20,25 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A ring algorithm of the election library's level {@code classic}. Nodes acknowledge each hop, and skip a silent
- * successor after the timeout, only if something can fail: with a failure detector, with nodes that are down, or with
- * faults. The rings of the papers do neither.
+ * A ring algorithm that uses the election library's kernels for the safety level {@code classic}.
+ *
+ * <p>If something can fail in the scenario (it has a failure detector, nodes that are down, or faults), nodes
+ * acknowledge each hop and skip a silent successor after the timeout. Otherwise they do neither, so that message counts
+ * match the papers.
  */
 record ClassicRingAlgorithm(String name, String description, Map<String, Set<Assumption>> claims, Maker kernel)
         implements SimulatedAlgorithm {
     /** Creates the kernel of one node. */
     @FunctionalInterface
     interface Maker {
-        /** Creates a kernel for a ring of {@code nodes} nodes, with its first leader or null. */
+        /** Creates a kernel for a ring of {@code nodes} nodes; {@code initial} is the initial leader, or null. */
         ClassicRing make(ClassicSettings settings, NodeId initial, int nodes);
     }
 
-    /** The rule that nodes know several successors. Without it, a node knows only one and cannot skip it. */
+    /**
+     * The name of the rule that lets a node know several successors. Without the rule, a node knows only its direct
+     * successor and cannot skip it.
+     */
     private static final String SUCCESSOR_LIST = "successor-list";
 
     @Override
@@ -52,7 +57,10 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                 && scenario.faults().stream().allMatch(Fault.Elect.class::isInstance);
     }
 
-    /** A ring that skips nodes is only as right as its suspicions: those of an oracle, or those of its timeouts. */
+    /**
+     * Adds the assumption of an accurate failure detector if nodes can be skipped, because skipping a running node can
+     * produce a second leader.
+     */
     @Override
     public Map<String, Set<Assumption>> claims(Scenario scenario) {
         if (isFaultFree(scenario)) {
@@ -96,7 +104,7 @@ record ClassicRingAlgorithm(String name, String description, Map<String, Set<Ass
                     cluster.hasTextbookRules() && (!first || cluster.down().contains(node));
             ClassicSettings settings = new ClassicSettings(
                     node,
-                    // without failures the successor is enough: a ring of a million nodes needs no million lists
+                    // Without failures a node needs only its successor, which saves memory in a very large ring.
                     faultFree && cluster.ids().size() > 1 ? List.of(node, successors.get(node)) : cluster.ids(),
                     List.of(),
                     returns || (first && cluster.starters().starts(node, cluster.initialLeader() == null)),

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Connects a kernel of level {@code classic}, which takes silence for a crash, to an oracle that knows which nodes are
- * down: the kernel's suspicion timers expire only when the oracle suspects the node too. This turns Bully into its
- * variant for failure detectors (S. D. Stoller, "Leader election in distributed systems with crash failures", 1997): a
- * candidate waits for each higher node until it answers or is known to be down.
+ * Wraps a Bully or Ring kernel so that it uses an oracle, a failure detector that knows which nodes are down. By
+ * itself, a kernel of the level {@code classic} treats silence as a crash. Here its suspicion timers expire only when
+ * the oracle suspects the node too. This turns Bully into its variant for failure detectors (S. D. Stoller, "Leader
+ * election in distributed systems with crash failures", 1997): a candidate waits for each higher node until it answers
+ * or is known to be down.
  */
 public final class DetectorKernel implements Kernel<ElectionMessage> {
     /** How long to wait for the acknowledgement of a hop: longer than any run, so that the oracle decides. */
@@ -69,13 +70,19 @@ public final class DetectorKernel implements Kernel<ElectionMessage> {
         algorithm.on(event, host);
     }
 
-    /** Whether a message from a suspected node was sent before its crash, or is a heartbeat against the oracle. */
+    /**
+     * Returns whether a message from a suspected node must be dropped. With a perfect detector the message was sent
+     * before the crash; otherwise only heartbeats are dropped, so that they cannot overrule the oracle.
+     */
     private boolean mustIgnore(Event.Received<ElectionMessage> received) {
         return suspected.contains(received.from())
                 && (perfect || received.message().body() instanceof ElectionMessage.Heartbeat);
     }
 
-    /** Restarts the timer if a node that it would suspect is known to run. Returns whether it did. */
+    /**
+     * Restarts a suspicion timer if the oracle says that the awaited node is still running. Returns whether the timer
+     * was restarted.
+     */
     private boolean restartIfRunning(String timer, Host<ElectionMessage> host) {
         boolean running =
                 switch (timer) {

@@ -4,7 +4,10 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.sim.algorithm.paper.Setting;
 import java.util.function.Function;
 
-/** Finds the kernels of users, by the name of a class or a program. A service that is not available in a browser. */
+/**
+ * Loads kernels that users wrote, by the name of a Java class or of an external program. It is found with
+ * {@link java.util.ServiceLoader}; the browser build has no implementation.
+ */
 public interface KernelClasses {
 
     /**

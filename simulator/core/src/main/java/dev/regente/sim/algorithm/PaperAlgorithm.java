@@ -22,18 +22,19 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * An algorithm whose kernels get their place among the nodes from a {@link Setting}.
+ * An election algorithm from the literature, or a user's own, whose kernels are created from a {@link Setting}.
  *
- * @param closed whether nodes that are down from the start are left out, as in a ring that was repaired
- * @param claims the properties that its paper claims, with the assumptions that they need
- * @param startsUnasked whether all nodes start an election at time 0 if the scenario names no starters and no leader
+ * @param claims the properties that the algorithm guarantees, each with the assumptions that it needs
+ * @param ring whether the nodes form a ring; nodes that are down from the start are then left out of it
+ * @param startsByDefault whether all nodes start an election at time 0 if the scenario names neither starters nor an
+ *     initial leader
  */
 public record PaperAlgorithm(
         String name,
         String description,
         Map<String, Set<Assumption>> claims,
-        boolean closed,
-        boolean startsUnasked,
+        boolean ring,
+        boolean startsByDefault,
         Function<Setting, ? extends Kernel<?>> kernel)
         implements SimulatedAlgorithm {
 
@@ -42,7 +43,10 @@ public record PaperAlgorithm(
         claims = Map.copyOf(claims);
     }
 
-    /** Bully and your own kernels learn by {@code LinkDown} and {@code LinkUp} which nodes are down. */
+    /**
+     * Returns true for Bully and for users' kernels, which learn from {@code LinkDown} and {@code LinkUp} events which
+     * nodes are down.
+     */
     @Override
     public boolean takesDetector() {
         return name.equals("bully")
@@ -70,7 +74,7 @@ public record PaperAlgorithm(
 
         PaperProgram(Scenario scenario) {
             cluster = scenario.cluster();
-            nodes = closed
+            nodes = ring
                     ? cluster.ids().stream()
                             .filter(id -> !cluster.down().contains(id))
                             .toList()
@@ -90,7 +94,10 @@ public record PaperAlgorithm(
             }
         }
 
-        /** Coulouris's Bully needs to know who has failed: if no leader is named, it is the highest node, if that is down. */
+        /**
+         * Returns the initial leader, or null. Bully in the form of Coulouris must know which leader failed, so if the
+         * scenario names none and the highest node is down, that node counts as the former leader.
+         */
         private NodeId initialLeader() {
             if (cluster.initialLeader() != null
                     || !isBullyOrRing()
@@ -110,7 +117,7 @@ public record PaperAlgorithm(
         public List<Part<?>> parts(NodeId node) {
             Integer place = indexes.get(node);
             Setting setting;
-            if (place == null) { // down from the start: not part of the ring, and no node sends to it
+            if (place == null) { // This node was down from the start, so it is not in the ring and no node sends to it.
                 setting = setting(node, cluster.ids(), cluster.ids().indexOf(node), true);
             } else {
                 setting = setting(node, nodes, place, started[place]);
@@ -120,7 +127,7 @@ public record PaperAlgorithm(
         }
 
         private Setting setting(NodeId node, List<NodeId> all, int place, boolean restarted) {
-            boolean unasked = startsUnasked && cluster.initialLeader() == null;
+            boolean unasked = startsByDefault && cluster.initialLeader() == null;
             return new Setting(
                     node,
                     all,
@@ -143,7 +150,10 @@ public record PaperAlgorithm(
                     .toList();
         }
 
-        /** No connections without an oracle: the papers have none, and for a million nodes they take long. */
+        /**
+         * Opens connections only for an oracle. The papers assume none, and opening them is slow in a very large
+         * cluster.
+         */
         @Override
         public List<NodeId> connections(NodeId node, List<NodeId> all) {
             return cluster.detector().oracle() ? Program.super.connections(node, all) : List.of();

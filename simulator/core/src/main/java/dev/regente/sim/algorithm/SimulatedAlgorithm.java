@@ -9,20 +9,20 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * An election algorithm that a scenario selects by its name in {@code cluster.algorithm}. Its kernels run as the part
- * {@value #PART} of each node. They report the leader with the notices of {@link
- * dev.regente.election.protocol.ElectionNotice}: {@code Elected} and {@code Revoked} when a lead of the node itself
- * begins and ends, {@code LeaderChanged} when the node accepts another leader, itself, or none.
+ * An election algorithm that a scenario selects by its name in {@code cluster.algorithm}. Each node runs one of its
+ * kernels (deterministic state machines) under the name {@value #PART}. They report the leader with the notices of
+ * {@link dev.regente.election.protocol.ElectionNotice}: {@code Elected} and {@code Revoked} when the node gains and
+ * loses leadership, and {@code LeaderChanged} when the node accepts another leader, itself, or none.
  */
 public interface SimulatedAlgorithm {
 
     /** The name of the part that runs the election. */
     String PART = "election";
 
-    /** The value of {@code cluster.algorithm} that selects this algorithm. */
+    /** Returns the value of {@code cluster.algorithm} that selects this algorithm. */
     String name();
 
-    /** One line: what the algorithm is and where it was published. */
+    /** Returns one line that says what the algorithm is and where it was published. */
     String description();
 
     /**
@@ -50,15 +50,18 @@ public interface SimulatedAlgorithm {
         return claims();
     }
 
-    /** Whether the kernels use an oracle that reports which nodes are down ({@code cluster.detector}). */
+    /** Returns whether the kernels use an oracle that reports which nodes are down ({@code cluster.detector}). */
     boolean takesDetector();
 
-    /** Whether the kernels learn that a connection has closed, even without an oracle. */
+    /** Returns whether the kernels learn that a connection has closed, even without an oracle. */
     default boolean keepsConnections() {
         return false;
     }
 
-    /** Whether this is the built-in Bully of the textbooks or one of their rings, which take {@code elect} and ids from 0. */
+    /**
+     * Returns whether this is the textbook Bully or a textbook ring. Only these support the fault {@code elect} and
+     * node ids from 0.
+     */
     default boolean isBullyOrRing() {
         return false;
     }

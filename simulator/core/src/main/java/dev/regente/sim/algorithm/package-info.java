@@ -1,2 +1,5 @@
-/** Election algorithms of the literature as kernels, under the names that scenarios use. */
+/**
+ * Maps the algorithm names that scenarios use to the programs that simulated nodes run. The kernels themselves are in
+ * the package {@code paper} and in the election library.
+ */
 package dev.regente.sim.algorithm;

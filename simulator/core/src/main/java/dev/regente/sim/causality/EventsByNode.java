@@ -12,9 +12,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The events of a run by node, described without times, so that two runs can be compared. */
+/**
+ * Records the events of a run grouped by node, and describes them without times, so that {@link RunDiff} can compare
+ * two runs.
+ */
 public final class EventsByNode implements Checker {
-    /** The place of events that concern several nodes, such as a partition. */
+    /** The name that replaces a node's name for events that concern several nodes, such as a partition. */
     static final String WORLD = "the network";
 
     /**
@@ -94,7 +97,7 @@ public final class EventsByNode implements Checker {
         return all;
     }
 
-    /** Returns all places with events. */
+    /** Returns the names of all nodes with events, and {@link #WORLD} if there are network events. */
     Set<String> places() {
         return byPlace.keySet();
     }

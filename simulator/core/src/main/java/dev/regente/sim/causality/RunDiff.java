@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Compares two runs by causality, not by time. Two events match if they have the same description, their causes match,
- * and so do all earlier events of their nodes.
+ * Finds where two runs differ, by comparing the causal order of their events and ignoring their times. Two events match
+ * if they have the same description, their causes match, and so do all earlier events of their nodes.
  */
 public final class RunDiff {
     private final EventsByNode one;
@@ -31,7 +31,7 @@ public final class RunDiff {
     }
 
     /** Returns the nodes that only one of the runs has. */
-    public List<String> nodesOfOne() {
+    public List<String> nodesInOnlyOneRun() {
         Set<String> all = new TreeSet<>(one.places());
         all.addAll(other.places());
         all.removeAll(common);
@@ -60,9 +60,9 @@ public final class RunDiff {
     /**
      * The first difference between two runs.
      *
-     * @param place the node
+     * @param place the name of the node where the runs differ
      * @param here the number of the event in the first run; -1 if the node has no more events there
-     * @param there the number of the event in the second run; -1 likewise
+     * @param there the number of the event in the second run; -1 if the node has no more events there
      * @param lineHere the event as a line of trace, or "(nothing more happens here)"
      * @param same how many events match, on all nodes
      */
@@ -71,8 +71,8 @@ public final class RunDiff {
     /** An event that only one of the runs has. */
     public record Single(int event, String line) {}
 
-    /** The first event of a node that does not match. */
-    private record Parting(String place, Entry here, Entry there) {
+    /** The first pair of events on a node that do not match; one is null if that run has no more events there. */
+    private record Mismatch(String place, Entry here, Entry there) {
         long atNanos() {
             return Math.min(
                     here == null ? Long.MAX_VALUE : here.atNanos(), there == null ? Long.MAX_VALUE : there.atNanos());
@@ -84,14 +84,14 @@ public final class RunDiff {
         matched.clear();
         Map<String, List<Entry>> there = new TreeMap<>();
         Map<String, Integer> next = new TreeMap<>(); // how many events match so far, by place
-        Set<String> parted = new TreeSet<>();
+        Set<String> diverged = new TreeSet<>();
         for (String place : common) {
             there.put(place, at(other, place));
             next.put(place, 0);
         }
         int same = 0;
         for (Entry entry : one.all()) {
-            if (isCommon(entry) && !parted.contains(entry.place())) {
+            if (isCommon(entry) && !diverged.contains(entry.place())) {
                 List<Entry> others = there.get(entry.place());
                 int at = next.get(entry.place());
                 if (at < others.size() && matches(entry, others.get(at))) {
@@ -99,26 +99,26 @@ public final class RunDiff {
                     next.put(entry.place(), at + 1);
                     same++;
                 } else {
-                    parted.add(entry.place());
+                    diverged.add(entry.place());
                 }
             }
         }
-        List<Parting> partings = new ArrayList<>();
+        List<Mismatch> mismatches = new ArrayList<>();
         for (String place : common) {
             List<Entry> mine = at(one, place);
             List<Entry> others = there.get(place);
             int at = next.get(place);
             if (at < mine.size() || at < others.size()) {
-                partings.add(new Parting(
+                mismatches.add(new Mismatch(
                         place, at < mine.size() ? mine.get(at) : null, at < others.size() ? others.get(at) : null));
             }
         }
         int all = same;
-        // the earliest event without a match whose cause matches: no other difference caused it
-        return partings.stream()
+        // Prefer the earliest mismatch whose cause still matches, because no other difference led to it.
+        return mismatches.stream()
                 .min(Comparator.comparing(this::isConsequence)
-                        .thenComparing(Parting::atNanos)
-                        .thenComparing(Parting::place))
+                        .thenComparing(Mismatch::atNanos)
+                        .thenComparing(Mismatch::place))
                 .map(each -> new Divergence(
                         each.place(),
                         each.here() == null ? -1 : each.here().number(),
@@ -135,13 +135,13 @@ public final class RunDiff {
         return here.cause() < 0 || Integer.valueOf(there.cause()).equals(matched.get(here.cause()));
     }
 
-    private boolean isConsequence(Parting parting) {
-        boolean here = parting.here() != null
-                && parting.here().cause() >= 0
-                && !matched.containsKey(parting.here().cause());
-        boolean there = parting.there() != null
-                && parting.there().cause() >= 0
-                && !matched.containsValue(parting.there().cause());
+    private boolean isConsequence(Mismatch mismatch) {
+        boolean here = mismatch.here() != null
+                && mismatch.here().cause() >= 0
+                && !matched.containsKey(mismatch.here().cause());
+        boolean there = mismatch.there() != null
+                && mismatch.there().cause() >= 0
+                && !matched.containsValue(mismatch.there().cause());
         return here || there;
     }
 
@@ -168,7 +168,7 @@ public final class RunDiff {
         return only.stream().map(each -> new Single(each.number(), each.line())).toList();
     }
 
-    /** Returns the events that occur more often here than there. */
+    /** Returns the events that occur more often in the first list than in the second. */
     private List<Entry> surplus(List<Entry> here, List<Entry> there) {
         Map<String, Integer> counts = new TreeMap<>();
         there.forEach(entry -> counts.merge(describe(entry), 1, Integer::sum));

@@ -1,15 +1,15 @@
 package dev.regente.sim.core;
 
 /**
- * Checks a run and reports violations. It is called after every event, so it should look only at the node concerned.
- * Every run needs a new object. A checker must not change anything.
+ * Observes a simulated run, usually to check a property and report its violations. It is called after every event, so
+ * it should look only at the node concerned. Every run needs a new object. A checker must not change anything.
  */
 public interface Checker {
 
     /**
      * Called after every event.
      *
-     * @param occurrence the event that was just handled; valid only during the call, its lists too
+     * @param occurrence the event that was just handled; the object and its lists are valid only during the call
      */
     void after(Occurrence occurrence, World world);
 

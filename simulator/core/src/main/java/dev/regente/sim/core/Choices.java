@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes every nondeterministic choice of a run, and records it.
+ * The only source of randomness in a simulated run. It draws each choice from a seed or repeats it from a recording,
+ * and records it so that the run can be replayed.
  *
  * <p>Each choice has a label, which names its stream. With a seed, each stream has its own random generator, so that
- * one more fault, node or link does not change what the others draw. A choice is recorded as its distance from the
- * smallest allowed value; a choice with only one possible value is neither drawn nor recorded.
+ * one more fault, node or link does not change what the other streams draw. A choice is recorded as its distance from
+ * the smallest allowed value; a choice with only one possible value is neither drawn nor recorded.
  *
  * <p>Not thread-safe. Never throws because of a recording: a replay that no longer fits its recording continues with
  * the seed, and {@link #divergence} says where.
@@ -22,7 +23,7 @@ public final class Choices {
     private final Recording script;
     private final boolean hasLabels;
     private final boolean zeroAfterScript;
-    private final Map<String, long[]> offsetsByLabel; // by label, never iterated; null if the script is one sequence
+    private final Map<String, long[]> offsetsByLabel; // never iterated; null if the recording is one sequence
     private final Recording recording;
     private final Map<String, Stream> streams = new HashMap<>(); // looked up by name, never iterated
     private int cursor;
@@ -87,38 +88,40 @@ public final class Choices {
         return new Choices(0, null, true, true, offsets, true);
     }
 
-    /** The stream with this label; the same object at every call. Keep a reference where choices are frequent. */
+    /**
+     * Returns the stream with this label; the same object at every call. Keep a reference where choices are frequent.
+     */
     public Stream stream(String label) {
         return streams.computeIfAbsent(label, Stream::new);
     }
 
-    /** A stream that is used once in a run and not kept. */
+    /** Creates a stream that is not cached, for a label that is used only once in a run. */
     Stream unsharedStream(String label) {
         return new Stream(label);
     }
 
-    /** A choice from 0 to {@code n} - 1. */
+    /** Returns a choice from 0 to {@code n} - 1. */
     public int choose(String label, int n) {
         return stream(label).choose(n);
     }
 
-    /** A choice from {@code lo} to {@code hi}, both included. */
+    /** Returns a choice from {@code lo} to {@code hi}, both included. */
     public long between(String label, long lo, long hi) {
         return stream(label).between(lo, hi);
     }
 
-    /** The choices so far; empty for {@link #unrecorded} choices. */
+    /** Returns the choices so far; empty for {@link #unrecorded} choices. */
     public Recording recording() {
         return recording == null ? new Recording() : recording;
     }
 
-    /** Where a replay first diverged from its recording, in one sentence. */
+    /** Returns where a replay first diverged from its recording, in one sentence. */
     public Optional<String> divergence() {
         return Optional.ofNullable(divergence);
     }
 
     /**
-     * The same as {@link #divergence}.
+     * Returns the same as {@link #divergence}.
      *
      * @deprecated use {@link #divergence}
      */
@@ -127,12 +130,12 @@ public final class Choices {
         return divergence();
     }
 
-    /** The label of the last choice; "none" before the first. */
+    /** Returns the label of the last choice; "none" before the first. */
     public String lastAsked() {
         return lastAsked == null ? "none" : lastAsked.label;
     }
 
-    /** The number of scripted choices that were not used. */
+    /** Returns how many choices of the recording being replayed were not used. */
     public int unused() {
         return script == null || divergence != null ? 0 : script.size() - cursor;
     }
@@ -164,12 +167,12 @@ public final class Choices {
             this.scriptedOffsets = offsetsByLabel == null ? null : offsetsByLabel.get(label);
         }
 
-        /** A choice from 0 to {@code n} - 1. */
+        /** Returns a choice from 0 to {@code n} - 1. */
         public int choose(int n) {
             return (int) between(0, n - 1L);
         }
 
-        /** A choice from {@code lo} to {@code hi}, both included; uniformly distributed with a seed. */
+        /** Returns a choice from {@code lo} to {@code hi}, both included; uniformly distributed with a seed. */
         public long between(long lo, long hi) {
             long size = hi - lo + 1;
             if (hi < lo || size <= 0) {
@@ -179,7 +182,7 @@ public final class Choices {
             if (size == 1) {
                 return lo;
             }
-            long offset = scripted(size);
+            long offset = takeRecorded(size);
             if (offset < 0) {
                 offset = uniform(size);
             }
@@ -198,9 +201,9 @@ public final class Choices {
             if (!possible) {
                 return 0;
             }
-            long which = scripted(ppm.length + 1L);
+            long which = takeRecorded(ppm.length + 1L);
             if (which < 0 && zeroAfterScript) {
-                which = 0; // no outcome; a drawn number of zero would select the first one
+                which = 0; // "none"; drawing a zero instead would select the first outcome
             } else if (which < 0) {
                 long drawn = uniform(1_000_000);
                 which = 0;
@@ -209,12 +212,12 @@ public final class Choices {
                     which = drawn < 0 ? i + 1 : 0;
                 }
             } else if (which > 0 && ppm[(int) which - 1] == 0) {
-                which = 0; // the script is from a run in which this was possible
+                which = 0; // the recording comes from a run in which this outcome was possible
             }
             return (int) record(which);
         }
 
-        /** A random 64-bit number, recorded in two halves. */
+        /** Returns a random 64-bit number, recorded in two halves. */
         public long bits() {
             return between(0, 0xFFFFFFFFL) << 32 | between(0, 0xFFFFFFFFL);
         }
@@ -236,8 +239,10 @@ public final class Choices {
             return size <= Integer.MAX_VALUE ? ((bits >>> 32) * size) >>> 32 : (bits >>> 1) % size;
         }
 
-        /** The scripted choice; -1 if there is none. */
-        private long scripted(long size) {
+        /**
+         * Consumes and returns the next choice of the recording being replayed; -1 if there is none or it does not fit.
+         */
+        private long takeRecorded(long size) {
             if (offsetsByLabel != null) {
                 return scriptedOffsets != null && nextOffset < scriptedOffsets.length
                         ? Math.min(scriptedOffsets[nextOffset++], size - 1)
@@ -266,7 +271,7 @@ public final class Choices {
                 return -1;
             }
             cursor++;
-            state += SplitMix64.GAMMA; // as a draw does, so that later draws are the same with the recording's seed
+            state += SplitMix64.GAMMA; // advance as a draw would, so that later draws match the original seed
             return offset;
         }
     }
@@ -279,7 +284,7 @@ public final class Choices {
         private long[] offsets = new long[64];
         private int size;
 
-        /** The index of this label, in the order of first use; a new label is added. */
+        /** Returns the index of this label, in the order of first use, and adds the label if it is new. */
         public int label(String label) {
             Integer index = indices.get(label);
             if (index == null) {
@@ -290,7 +295,7 @@ public final class Choices {
             return index;
         }
 
-        /** The index of this label; -1 if it never occurs. */
+        /** Returns the index of this label; -1 if it never occurs. */
         int find(String label) {
             return indices.getOrDefault(label, -1);
         }
@@ -306,27 +311,27 @@ public final class Choices {
             offsets[size++] = offset;
         }
 
-        /** The number of choices. */
+        /** Returns the number of choices. */
         public int size() {
             return size;
         }
 
-        /** All labels, in the order of first use. */
+        /** Returns all labels, in the order of first use. */
         public List<String> labels() {
             return List.copyOf(labels);
         }
 
-        /** The index of the label of choice {@code i}. */
+        /** Returns the index of the label of choice {@code i}. */
         public int labelAt(int i) {
             return labelAt[i];
         }
 
-        /** The distance of choice {@code i} from its smallest allowed value. */
+        /** Returns the distance of choice {@code i} from its smallest allowed value. */
         public long offset(int i) {
             return offsets[i];
         }
 
-        /** The first {@code length} choices, or all if there are fewer. */
+        /** Returns the first {@code length} choices, or all if there are fewer. */
         public Recording prefix(int length) {
             Recording copy = new Recording();
             labels.forEach(copy::label);

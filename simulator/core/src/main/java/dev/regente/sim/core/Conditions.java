@@ -27,10 +27,10 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
      * @param corruptPpm probability that a message arrives damaged; the receiver drops it because of its checksum
      * @param topology which nodes have a link; messages between others are lost
      * @param regions the latencies between regions, in place of {@code latency}
-     * @param closeOvertakes whether the others may learn that a crashed node's connection has closed before they get its
-     *     last messages, as in the simulator up to version 0.2; over TCP that cannot happen
-     * @param announcesConnections whether a large textbook ring gets an event for each connection at its start, as in the
-     *     simulator up to version 0.5
+     * @param closeOvertakes whether peers may see a crashed node's connection close before they receive its last
+     *     messages, as in the simulator up to version 0.2; over TCP that cannot happen
+     * @param announcesConnections whether a large textbook ring gets an event for each connection at its start, as in
+     *     the simulator up to version 0.5
      */
     public record Network(
             Latency latency,
@@ -70,7 +70,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
                     closeOvertakes,
                     false);
         }
-        /** Creates a network in which all links are alike. */
+        /** Creates a fully connected network with the same latency on all links. */
         public Network(
                 Latency latency,
                 int lossPpm,
@@ -113,17 +113,17 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
             }
         }
 
-        /** Returns a copy with other links between the nodes. */
+        /** Returns a copy with another topology and other regions. */
         public Network with(Topology links, Regions places) {
             return with(links, places, closeOvertakes, announcesConnections);
         }
 
-        /** Returns a copy in which closed connections are reported as up to version 0.2, or after all messages. */
+        /** Returns a copy with another value of {@code closeOvertakes}. */
         public Network withCloseOvertaking(boolean overtakes) {
             return with(topology, regions, overtakes, announcesConnections);
         }
 
-        /** Returns a copy in which a large textbook ring gets an event for each connection at its start, or none. */
+        /** Returns a copy with another value of {@code announcesConnections}. */
         public Network withAnnouncedConnections(boolean announces) {
             return with(topology, regions, closeOvertakes, announces);
         }
@@ -150,7 +150,7 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
                     .toList();
         }
 
-        /** Whether every message arrives once, undamaged and without an extra delay. */
+        /** Returns whether every message arrives once, undamaged and without an extra delay. */
         boolean lossless() {
             return lossPpm == 0 && duplicatePpm == 0 && stragglePpm == 0 && corruptPpm == 0;
         }
@@ -216,23 +216,23 @@ public record Conditions(List<NodeId> nodes, List<NodeId> down, Network network,
         }
     }
 
-    /** Nodes 1 to {@code n} with a calm network and perfect clocks. */
+    /** Returns conditions with the nodes 1 to {@code n}, a fault-free network and perfect clocks. */
     public static Conditions calm(int n) {
         List<NodeId> ids = IntStream.rangeClosed(1, n).mapToObj(NodeId::of).toList();
         return new Conditions(ids, List.of(), Network.CALM, Clocks.PERFECT, Storage.NORMAL);
     }
 
-    /** A copy with another network. */
+    /** Returns a copy with another network. */
     public Conditions with(Network other) {
         return new Conditions(nodes, down, other, clocks, storage);
     }
 
-    /** A copy with other clocks. */
+    /** Returns a copy with other clocks. */
     public Conditions with(Clocks other) {
         return new Conditions(nodes, down, network, other, storage);
     }
 
-    /** A copy with other disks. */
+    /** Returns a copy with other disks. */
     public Conditions with(Storage other) {
         return new Conditions(nodes, down, network, clocks, other);
     }

@@ -13,11 +13,11 @@ import java.util.function.Supplier;
  * The event loop of a {@link Simulation}. Start reading at {@link #step}: it takes the next item from the queue, checks
  * that it is still valid, lets a kernel handle the event, and calls the checkers.
  *
- * <p>Other parts: {@link Pending} what can happen, {@link Processes} the start and end of processes, {@link Links} the
- * transport of messages, {@link StateHashes} the hashes of states.
+ * <p>The queue holds {@link QueuedEvent} items. {@link Processes} starts and stops processes, {@link Links} transports
+ * messages, and {@link StateHashes} adds the kernels' states to the fingerprint.
  */
 final class Engine {
-    /** Added to the sequence number of a timer, so that it follows all else that is due at its instant. */
+    /** Added to the sequence number of a timer, so that it fires after all other events of the same instant. */
     private static final long LAST_OF_INSTANT = 1L << 48;
 
     final World world;
@@ -43,7 +43,9 @@ final class Engine {
 
     HandlerTwin handlerTwin;
     HandlerObserver observer = HandlerObserver.NONE;
-    /** The present network: that of the conditions, but calm before time zero. */
+    /**
+     * The current network: the configured one, or a fault-free one while the initial state is set up before time zero.
+     */
     Conditions.Network network;
 
     long eventLimit = 1_000_000_000L;
@@ -60,7 +62,7 @@ final class Engine {
     /**
      * Creates the nodes, and schedules the start of those that are not down.
      *
-     * @param world what checkers see
+     * @param world the view of the run that is passed to checkers
      */
     Engine(World world, Conditions conditions, Program program, Choices choices) {
         this.world = world;
@@ -78,7 +80,7 @@ final class Engine {
         Set<NodeId> down = new HashSet<>(conditions.down());
         for (SimNode node : all) {
             if (!down.contains(node.id)) {
-                schedule(Pending.Kind.START, node, 0, () -> processes.start(node, node.id));
+                schedule(QueuedEvent.Kind.START, node, 0, () -> processes.start(node, node.id));
             }
         }
     }
@@ -87,12 +89,12 @@ final class Engine {
     boolean step(long untilNanos) {
         long before = events;
         while (events == before) {
-            Pending item = violations.endRun() ? null : queue.poll(untilNanos);
+            QueuedEvent item = violations.shouldEndRun() ? null : queue.poll(untilNanos);
             if (item == null) {
                 return false;
             }
             if (hasTextbookTiming
-                    && item instanceof Pending.Timeout timeout
+                    && item instanceof QueuedEvent.Timeout timeout
                     && timeout.isCurrent()
                     && item.sequence < LAST_OF_INSTANT) {
                 queue.add(item, item.time, item.sequence + LAST_OF_INSTANT);
@@ -117,11 +119,11 @@ final class Engine {
         return true;
     }
 
-    /** Lets an item of the queue happen, unless it is obsolete or must wait. */
-    void handle(Pending item) {
+    /** Executes an item of the queue, unless it is obsolete or must be postponed. */
+    void handle(QueuedEvent item) {
         observer.begin(eventDescription);
         try {
-            boolean due = !item.isObsolete() && (!(item instanceof Pending.Timeout timeout) || timeout.fires(this));
+            boolean due = !item.isObsolete() && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.fires(this));
             if (due && !postpone(item)) {
                 item.happen(this);
             }
@@ -131,13 +133,13 @@ final class Engine {
     }
 
     /** Postpones an item if its process is paused, or slow and busy. Returns whether it did. */
-    private boolean postpone(Pending item) {
+    private boolean postpone(QueuedEvent item) {
         SimNode node = item.node;
         if (node == null) {
             return false;
         }
         if (node.paused) {
-            if (item instanceof Pending.Message message) {
+            if (item instanceof QueuedEvent.Message message) {
                 if (message.link.cuts != 0) {
                     return false;
                 }
@@ -145,8 +147,8 @@ final class Engine {
             }
             return item.kind.waitsForProcess && node.stalled.add(item);
         }
-        if (item.kind == Pending.Kind.HINT_DOWN && now < node.busyUntil && !item.served && links.closesInOrder()) {
-            // what arrived before is handled first
+        if (item.kind == QueuedEvent.Kind.HINT_DOWN && now < node.busyUntil && !item.served && links.closesInOrder()) {
+            // Messages that arrived before the connection closed are handled first.
             item.served = true;
             queue.add(item, node.busyUntil);
             return true;
@@ -161,9 +163,9 @@ final class Engine {
         return false;
     }
 
-    /** Schedules a step of a node; null for an action of the scenario. */
-    void schedule(Pending.Kind kind, SimNode node, long at, Runnable step) {
-        queue.add(new Pending.Step(kind, node, null, -1, cause -> step.run()), at);
+    /** Schedules a step of a node, or an action of the scenario if {@code node} is null. */
+    void schedule(QueuedEvent.Kind kind, SimNode node, long at, Runnable step) {
+        queue.add(new QueuedEvent.Step(kind, node, null, -1, cause -> step.run()), at);
     }
 
     void violation(String property, NodeId node, String detail) {
@@ -171,7 +173,7 @@ final class Engine {
     }
 
     /** Delivers a message, or drops it. */
-    void receive(Pending.Message message) {
+    void receive(QueuedEvent.Message message) {
         SimNode node = message.node;
         NodeId from = message.sender == null ? message.link.from.id : message.sender;
         boolean hasOwnId = node.runsAsItself(); // a message to a process under another id is dropped
@@ -201,7 +203,7 @@ final class Engine {
         finishEvent();
     }
 
-    /** Lets a kernel handle one event, from beginning to end. */
+    /** Records an event, passes it to a kernel, and calls the checkers. */
     void dispatch(PartHost<?> part, SimNode node, Occurrence.Kind kind, Event<?> event, long hash, long cause) {
         beginEvent(kind, node, part.name, part.nameHash, cause);
         occurrence.event = event;
@@ -293,14 +295,17 @@ final class Engine {
         actionsWithoutEvent = 0;
     }
 
-    /** Schedules, before all else at time zero, the report that this process runs and has published these notices. */
+    /**
+     * Schedules a start event for a process that is already running at time zero, before all other events. The event
+     * tells the checkers which notices the process has published.
+     */
     void scheduleRunning(SimNode node, List<Notice> published) {
-        Pending item =
-                new Pending.Step(Pending.Kind.START, node, null, -1, cause -> processes.reportRunning(node, published));
+        QueuedEvent item = new QueuedEvent.Step(
+                QueuedEvent.Kind.START, node, null, -1, cause -> processes.reportRunning(node, published));
         queue.add(item, 0, Long.MIN_VALUE + node.index);
     }
 
-    /** The hash of a part's name. The last one is cached, because there are few names. */
+    /** Returns the hash of a part's name. The last one is cached, because there are few names. */
     @SuppressWarnings("ReferenceEquality") // names are nearly always the same object; else the hash is computed again
     long nameHash(String part) {
         if (part != recentName) {

@@ -4,14 +4,20 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** The future events by (time, sequence): a heap of four children per node, with arrays of keys for speed. */
+/**
+ * A priority queue of future events, ordered by time and then by sequence number. It is a 4-ary heap that keeps its
+ * keys in separate arrays for speed.
+ */
 final class EventQueue {
     private long[] times = new long[256];
     private long[] sequences = new long[256];
-    private Pending[] items = new Pending[256];
+    private QueuedEvent[] items = new QueuedEvent[256];
     private int size;
     private long sequence;
-    /** Whether the first item has been removed, and its place is free for the next one that is added. */
+    /**
+     * Whether the root was polled and its slot is still empty. The next item added takes the slot, which saves one pass
+     * through the heap.
+     */
     private boolean firstTaken;
 
     /** Returns a new sequence number; it orders events at the same time. */
@@ -19,16 +25,16 @@ final class EventQueue {
         return sequence++;
     }
 
-    void add(Pending item, long time) {
+    void add(QueuedEvent item, long time) {
         add(item, time, sequence++);
     }
 
-    void add(Pending item, long time, long order) {
+    void add(QueuedEvent item, long time, long order) {
         item.time = time;
         item.sequence = order;
         if (firstTaken) {
             firstTaken = false;
-            sink(item);
+            siftDown(item);
             return;
         }
         if (size == items.length) {
@@ -58,21 +64,21 @@ final class EventQueue {
         }
     }
 
-    /** The number of items. */
+    /** Returns the number of items. Refills the root first if it is still empty after {@link #poll}. */
     int size() {
         if (firstTaken) {
             firstTaken = false;
-            Pending last = items[--size];
+            QueuedEvent last = items[--size];
             items[size] = null;
             if (size > 0) {
-                sink(last);
+                siftDown(last);
             }
         }
         return size;
     }
 
-    /** Removes and returns the first item; null if there is none until this moment. */
-    Pending poll(long untilNanos) {
+    /** Removes and returns the earliest item; null if none is due by {@code untilNanos}. */
+    QueuedEvent poll(long untilNanos) {
         if (size() == 0 || times[0] > untilNanos) {
             return null;
         }
@@ -80,8 +86,8 @@ final class EventQueue {
         return items[0];
     }
 
-    /** Puts an item into the place of the first one, or below it. */
-    private void sink(Pending item) {
+    /** Places an item at the root and moves it down until the heap is in order. */
+    private void siftDown(QueuedEvent item) {
         long time = item.time;
         long order = item.sequence;
         int at = 0;
@@ -94,7 +100,7 @@ final class EventQueue {
                 if (other == earliest) {
                     least = sequences[i] < sequences[least] ? i : least;
                 } else {
-                    least = other < earliest ? i : least; // no jump, which a processor could not predict
+                    least = other < earliest ? i : least; // branch-free, because this test is unpredictable
                     earliest = Math.min(other, earliest);
                 }
             }
@@ -111,8 +117,8 @@ final class EventQueue {
         return time < times[other] || (time == times[other] && order < sequences[other]);
     }
 
-    /** Whether any item matches, if the first one is due by this moment; tests the first ones first. */
-    boolean any(long untilNanos, Predicate<Pending> what) {
+    /** Returns whether any item matches; false without a search if no item is due by {@code untilNanos}. */
+    boolean anyMatch(long untilNanos, Predicate<QueuedEvent> what) {
         for (int i = 0; i < size() && times[0] <= untilNanos; i++) {
             if (what.test(items[i])) {
                 return true;
@@ -121,17 +127,17 @@ final class EventQueue {
         return false;
     }
 
-    /** All items, in no order. */
-    List<Pending> all() {
+    /** Returns all items, in no order. */
+    List<QueuedEvent> all() {
         return List.of(Arrays.copyOf(items, size()));
     }
 
     /** Removes and returns the item with this sequence number; null if there is none. Slow. */
-    Pending remove(long order) {
-        List<Pending> others = all();
+    QueuedEvent remove(long order) {
+        List<QueuedEvent> others = all();
         size = 0;
-        Pending removed = null;
-        for (Pending item : others) {
+        QueuedEvent removed = null;
+        for (QueuedEvent item : others) {
             if (item.sequence == order) {
                 removed = item;
             } else {
@@ -147,7 +153,7 @@ final class EventQueue {
         items[to] = items[from];
     }
 
-    private void put(Pending item, int at) {
+    private void put(QueuedEvent item, int at) {
         times[at] = item.time;
         sequences[at] = item.sequence;
         items[at] = item;

@@ -15,7 +15,7 @@ package dev.regente.sim.core;
  * </pre>
  */
 final class ExactMath {
-    /** The natural logarithm of two as a sum: a number with trailing zeros, and {@link #LN2_REST}. */
+    /** The high part of ln 2, whose low bits are zero. {@link #LN2_REST} is the remainder. */
     private static final double LN2 = 0.6931471803691238;
 
     private static final double LN2_REST = 1.9082149292705877E-10;
@@ -49,7 +49,7 @@ final class ExactMath {
 
     private static final double SIN_FIRST = -0.16666666666666632;
 
-    /** Half of pi as a sum of three numbers with trailing zeros; {@link #HALF_PI_REST} has what is left after each. */
+    /** Pi/2 split into three parts whose low bits are zero. {@link #HALF_PI_REST} has the remainder after each part. */
     private static final double[] HALF_PI = {1.5707963267341256, 6.077100506303966E-11, 2.0222662487111665E-21};
 
     private static final double[] HALF_PI_REST = {6.077100506506192E-11, 2.0222662487959506E-21, 8.4784276603689E-32};
@@ -58,7 +58,7 @@ final class ExactMath {
 
     private ExactMath() {}
 
-    /** The upper half of the bits. */
+    /** Returns the upper 32 bits of a double: its sign, its exponent and the top of its mantissa. */
     private static int high(double x) {
         return (int) (Double.doubleToRawLongBits(x) >> 32);
     }
@@ -75,7 +75,7 @@ final class ExactMath {
         return sum;
     }
 
-    /** The natural logarithm of a positive number that is not tiny. */
+    /** Returns the natural logarithm of a positive number that is not subnormal. */
     static double log(double x) {
         int bits = high(x);
         int fraction = bits & 0xFFFFF;
@@ -103,7 +103,7 @@ final class ExactMath {
         return k == 0 ? f - s * (f - rest) : k * LN2 - ((s * (f - rest) - k * LN2_REST) - f);
     }
 
-    /** The exponential function. */
+    /** Returns e raised to the power {@code x}. */
     static double exp(double x) {
         if (x > 709.782712893384) {
             return Double.POSITIVE_INFINITY;
@@ -135,18 +135,18 @@ final class ExactMath {
         return k >= -1021 ? withHigh(y, high(y) + (k << 20)) : withHigh(y, high(y) + ((k + 1000) << 20)) * 0x1p-1000;
     }
 
-    /** The cosine of an angle from 0 to 2 pi. */
+    /** Returns the cosine of an angle from 0 to 2 pi. */
     static double cos(double x) {
         int size = high(x);
         if (size <= 0x3FE921FB) {
-            return nearCos(x, 0);
+            return cosNearZero(x, 0);
         }
-        // the angle minus the nearest multiple of half of pi, and its rounding error
+        // Reduce the angle by the nearest multiple of pi/2, and keep the rounding error.
         if (size < 0x4002D97C) {
             int part = size == 0x3FF921FB ? 1 : 0;
             double whole = x - HALF_PI[0] - (part == 0 ? 0 : HALF_PI[1]);
             double y = whole - HALF_PI_REST[part];
-            return -nearSin(y, (whole - y) - HALF_PI_REST[part]);
+            return -sinNearZero(y, (whole - y) - HALF_PI_REST[part]);
         }
         int quarters = (int) (x * TWO_OVER_PI + 0.5);
         double whole = x - quarters * HALF_PI[0];
@@ -161,14 +161,14 @@ final class ExactMath {
         }
         double roundingError = (whole - y) - rest;
         return switch (quarters & 3) {
-            case 0 -> nearCos(y, roundingError);
-            case 1 -> -nearSin(y, roundingError);
-            case 2 -> -nearCos(y, roundingError);
-            default -> nearSin(y, roundingError);
+            case 0 -> cosNearZero(y, roundingError);
+            case 1 -> -sinNearZero(y, roundingError);
+            case 2 -> -cosNearZero(y, roundingError);
+            default -> sinNearZero(y, roundingError);
         };
     }
 
-    /** Whether subtracting this multiple of half of pi from an angle cancels more than {@code bits} bits. */
+    /** Returns whether subtracting this multiple of half of pi from an angle cancels more than {@code bits} bits. */
     private static boolean cancels(int size, int quarters, double left, int bits) {
         int multiple =
                 switch (quarters) {
@@ -179,7 +179,7 @@ final class ExactMath {
         return size == multiple && (size >> 20) - (high(left) >> 20 & 0x7FF) > bits;
     }
 
-    private static double nearCos(double x, double roundingError) {
+    private static double cosNearZero(double x, double roundingError) {
         int size = high(x) & 0x7FFFFFFF;
         if (size < 0x3E400000) {
             return 1;
@@ -193,7 +193,7 @@ final class ExactMath {
         return (1 - q) - ((0.5 * z - q) - (z * r - x * roundingError));
     }
 
-    private static double nearSin(double x, double roundingError) {
+    private static double sinNearZero(double x, double roundingError) {
         if ((high(x) & 0x7FFFFFFF) < 0x3E400000) {
             return x;
         }

@@ -8,7 +8,10 @@ package dev.regente.sim.core;
  * @param low the second half
  */
 public record Fingerprint(long high, long low) {
-    /** The letters of all ingredients, in the order of their bits: time, node, kind, message, effects, state. */
+    /**
+     * One letter for each kind of input to the hash (an ingredient), in the order of their bits: time, node, kind,
+     * message, effects, state.
+     */
     public static final String INGREDIENTS = "tnkmds";
 
     static final int TIME = 1;
@@ -99,7 +102,7 @@ public record Fingerprint(long high, long low) {
             }
         }
 
-        /** The fingerprint of this ingredient alone. */
+        /** Returns the fingerprint of this ingredient alone. */
         Fingerprint valueOf(int place) {
             return separate[place].value();
         }

@@ -4,12 +4,19 @@ import dev.regente.election.kernel.NodeId;
 import java.util.Arrays;
 import java.util.List;
 
-/** Links between nodes, which have numbers from 0 here: their places in the configuration. Immutable. */
+/**
+ * An immutable undirected graph of the links between nodes. A node is identified by its index in the configuration,
+ * from 0.
+ */
 public final class Graph implements Topology {
     /** The neighbours of each node, in ascending order. */
     private final int[][] neighbours;
 
-    /** @param ends two nodes for each link; a link may be there twice */
+    /**
+     * Creates a graph.
+     *
+     * @param ends the two nodes of each link, one pair after the other; duplicate links are allowed
+     */
     Graph(int size, int... ends) {
         int[] counts = new int[size];
         for (int end : ends) {
@@ -44,12 +51,12 @@ public final class Graph implements Topology {
         return Arrays.stream(neighbours).mapToInt(each -> each.length).sum() / 2;
     }
 
-    /** Whether these two have a link. */
+    /** Returns whether the two nodes have a link. */
     boolean linked(int one, int other) {
         return Arrays.binarySearch(neighbours[one], other) >= 0;
     }
 
-    /** A node to which no path leads from the first one; -1 if there is none. */
+    /** Returns a node that cannot be reached from node 0; -1 if the graph is connected. */
     int unreachable() {
         boolean[] reached = new boolean[neighbours.length];
         int[] found = new int[neighbours.length];

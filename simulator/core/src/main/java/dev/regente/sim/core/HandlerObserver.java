@@ -24,9 +24,12 @@ public interface HandlerObserver {
     /** Called when the handler has returned. */
     void end();
 
-    /** Creates observers of runs. A service, so that all runs are observed, wherever they start; a browser has none. */
+    /**
+     * Creates an observer for each run. It is found with {@link ServiceLoader}, so that every run is observed
+     * regardless of which code starts it. The browser build has no implementation.
+     */
     interface Source {
-        /** Returns the observer of one run, which stays in the calling thread. */
+        /** Returns the observer for a run that executes entirely on the calling thread. */
         HandlerObserver of(String run);
     }
 

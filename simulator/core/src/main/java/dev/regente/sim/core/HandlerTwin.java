@@ -11,9 +11,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lets a second kernel handle an event again, from the saved state, and compares effects and final states. The second
- * kernel knows the past of the first only from that state. Finds what {@code save()} leaves out, what {@code restore()}
- * ignores, and anything else that makes equal kernels behave differently.
+ * Checks that a kernel's handlers are deterministic and that its saved state is complete. For a sample of events, it
+ * restores a second kernel (the twin) from the saved state of the first, gives it the same event, and compares the
+ * effects and the final states. This finds fields that {@code save()} omits or {@code restore()} ignores, and anything
+ * else that makes equal kernels behave differently.
  */
 final class HandlerTwin {
     private static final int MAX_TEXT = 300;
@@ -26,7 +27,7 @@ final class HandlerTwin {
     private final List<Effect> firstEffects = new ArrayList<>();
     private Value stateBefore;
 
-    /** A call of a kernel to its host: in words, and with its content. */
+    /** A call from a kernel to its host: a description of the call, and its payload or null. */
     record Effect(String what, Object content) {
         boolean sameAs(Effect other) {
             return what.equals(other.what) && StableHash.of(content) == StableHash.of(other.content);
@@ -68,7 +69,10 @@ final class HandlerTwin {
         }
     }
 
-    /** Whether the event with this number is handled twice. Not a recorded choice, so the run stays the same. */
+    /**
+     * Returns whether the event with this number is handled twice. The sample does not use the run's recorded choices,
+     * so the check does not change the run.
+     */
     boolean samples(long event) {
         return Math.floorMod(SplitMix64.mix(event), 1_000_000L) < ppm;
     }

@@ -3,8 +3,8 @@ package dev.regente.sim.core;
 import dev.regente.election.kernel.NodeId;
 
 /**
- * Decides what happens to single messages, before the network does; for faults that hit messages and not a whole link.
- * Called for every message sent, even if a cut link is about to lose it.
+ * A hook that can drop, delay, duplicate, hold or corrupt individual messages before the simulated network handles
+ * them. It is called for every message sent, even one that a cut link is about to lose.
  */
 @FunctionalInterface
 public interface Interceptor {
@@ -28,7 +28,7 @@ public interface Interceptor {
      * A decision.
      *
      * @param nanos for {@link Action#DELAY} the extra delay
-     * @param by for {@link Action#HOLD} the number that {@link Simulation#release} takes
+     * @param by for {@link Action#HOLD} the id to pass to {@link Simulation#release}
      */
     record Verdict(Action action, long nanos, int by) {
         /** Passes the message unchanged. */

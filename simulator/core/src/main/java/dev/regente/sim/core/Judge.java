@@ -4,6 +4,9 @@ package dev.regente.sim.core;
 @FunctionalInterface
 public interface Judge {
 
-    /** Returns why this is only a finding, in one line; null if it fails the run. Called for each violation. */
+    /**
+     * Returns one line that explains why a violation of this property does not fail the run, or null if it does fail
+     * the run. A violation with such an explanation is reported as a finding. Called for each violation.
+     */
     String excuse(String property);
 }

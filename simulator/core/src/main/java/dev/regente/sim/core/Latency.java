@@ -3,22 +3,27 @@ package dev.regente.sim.core;
 import java.util.Collections;
 import java.util.List;
 
-/** A distribution of durations. Draws are integers and equal on all platforms, by {@link ExactMath}. */
+/**
+ * A probability distribution of durations, such as network or disk latency. Samples are whole nanoseconds, and
+ * {@link ExactMath} makes them identical on all platforms.
+ */
 public sealed interface Latency {
 
-    /** How many different shares a draw can have. */
+    /**
+     * The resolution of the uniform random number from which samples are computed: it has this many possible values.
+     */
     long SHARES = 1L << 29;
 
     /** Draws a duration, in nanoseconds. */
     long draw(Choices.Stream stream);
 
-    /** The duration that at most one draw in a hundred exceeds. */
+    /** Returns a duration that at most 1 % of the samples exceed. */
     long p99Nanos();
 
-    /** A duration that next to no draw exceeds. */
+    /** Returns a practical upper bound, which samples almost never exceed. */
     long longestNanos();
 
-    /** Whether all draws are equal. */
+    /** Returns whether all draws are equal. */
     default boolean isConstant() {
         return false;
     }
@@ -207,7 +212,7 @@ public sealed interface Latency {
         }
     }
 
-    /** Draws a share in (0, 1]; a choice of 0 gives 1. */
+    /** Draws a uniform number in (0, 1]; a choice of 0 gives 1. */
     private static double share(Choices.Stream stream) {
         return 1 - (double) stream.between(0, SHARES - 1) / SHARES;
     }
@@ -219,7 +224,7 @@ public sealed interface Latency {
         return deviation * radius * ExactMath.cos(angle);
     }
 
-    /** A constant duration. */
+    /** Returns a constant duration. */
     static Latency fixed(long nanos) {
         return new Uniform(nanos, nanos);
     }

@@ -5,12 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** The network of a simulation: decides what happens to each message, and knows the cut links and the connections. */
+/**
+ * The simulated network. It decides what happens to each message, and tracks cut links and open connections. A
+ * <i>hint</i> is the delayed notification that tells a node that a connection has opened or closed.
+ */
 final class Links {
     private static final long MIN_HINT_NANOS = 100_000;
     private static final long MAX_HINT_NANOS = 5_000_000;
     private static final long MAX_LATE_HINT_NANOS = 2_000_000_000L;
-    /** Replaces the incarnation in a {@code HINT_DOWN} for a node that has been down since the observer started. */
+    /**
+     * Used in place of an incarnation number in a {@code HINT_DOWN} about a node that has been down since the observer
+     * started.
+     */
     private static final int NEVER_CONNECTED = -1;
 
     private final Engine simulation;
@@ -104,7 +110,7 @@ final class Links {
             arrival = Math.max(arrival, link.lastArrival);
             link.lastArrival = arrival;
         }
-        Pending.Message sent = newMessage(link, part, message, number, count);
+        QueuedEvent.Message sent = newMessage(link, part, message, number, count);
         sent.corrupt = fate == Occurrence.Fate.CORRUPTED;
         scheduleDelivery(sent, arrival);
         if (verdict.action() == Interceptor.Action.DUPLICATE) {
@@ -121,7 +127,7 @@ final class Links {
 
     private Occurrence.Fate drawFate(SimLink link, Conditions.Network network) {
         if (network.lossless()) {
-            return Occurrence.Fate.ON_ITS_WAY; // no choice to make: a million idle links need no streams
+            return Occurrence.Fate.ON_ITS_WAY; // skip the draw, so that very large clusters need no stream per link
         }
         Choices.Stream transit = link.transit(choices);
         return switch (transit.rare(network.lossPpm(), network.duplicatePpm(), network.stragglePpm())) {
@@ -144,11 +150,12 @@ final class Links {
     }
 
     /** Creates a copy of the message being sent, not scheduled yet. */
-    private Pending.Message newMessage(SimLink link, String part, Object message, long number, Traffic.Count count) {
-        return new Pending.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
+    private QueuedEvent.Message newMessage(
+            SimLink link, String part, Object message, long number, Traffic.Count count) {
+        return new QueuedEvent.Message(link, part, message, count, lastHash, number, simulation.currentEvent);
     }
 
-    private void scheduleDelivery(Pending.Message message, long arrival) {
+    private void scheduleDelivery(QueuedEvent.Message message, long arrival) {
         if (!message.link.from.runsAsItself()) {
             message.sender = message.link.from.runsAs;
         }
@@ -156,13 +163,13 @@ final class Links {
     }
 
     /** A message that is held back, and the number of the rule that holds it. */
-    private record Held(int by, Pending.Message message) {}
+    private record Held(int by, QueuedEvent.Message message) {}
 
-    /** The messages that are held back; their ids are negative, as they are in no queue. */
+    /** Returns the messages that are held back. They are not in the event queue, so they get negative ids. */
     List<Waiting> heldList() {
         List<Waiting> all = new ArrayList<>();
         for (Held each : held) {
-            Pending.Message item = each.message();
+            QueuedEvent.Message item = each.message();
             String type = item.count.type;
             String text = Trace.content(type, item.content);
             long id = -1L - all.size();
@@ -172,7 +179,7 @@ final class Links {
         return all;
     }
 
-    /** The message with this id in {@link #heldList}; null if there is none. */
+    /** Returns the message with this id in {@link #heldList}; null if there is none. */
     Object heldContent(long id) {
         return id < 0 && -1 - id < held.size() ? held.get((int) (-1 - id)).message().content : null;
     }
@@ -191,7 +198,7 @@ final class Links {
         return waiting.size() - held.size();
     }
 
-    /** Adds a cut to one direction; unless it is silent, whether the two ends notice is drawn. */
+    /** Cuts one direction of a link. Unless the cut is silent, each end may notice it, which is decided at random. */
     void cut(SimNode from, SimNode to, boolean silent) {
         from.links.of(from, to).cuts++;
         if (!silent) {
@@ -230,11 +237,14 @@ final class Links {
             long delay = noticed == 1
                     ? hints.between(MIN_HINT_NANOS, MAX_HINT_NANOS)
                     : hints.between(MAX_HINT_NANOS, MAX_LATE_HINT_NANOS);
-            scheduleHint(Pending.Kind.HINT_DOWN, link, link.connectedTo, delay, simulation.events);
+            scheduleHint(QueuedEvent.Kind.HINT_DOWN, link, link.connectedTo, delay, simulation.events);
         }
     }
 
-    /** Schedules the news of a connection at both ends if it is possible; with an oracle, also that a peer is down. */
+    /**
+     * Schedules a notification at both ends if the nodes can connect. With an oracle, it otherwise notifies {@code a}
+     * if {@code b} is down.
+     */
     void reconnect(SimNode a, SimNode b, long cause) {
         if (canConnect(a, b)) {
             long atMost = simulation.hasTextbookTiming && simulation.now > 0 && !detector.oracle() ? 0 : MAX_HINT_NANOS;
@@ -243,7 +253,7 @@ final class Links {
         } else if (detector.oracle() && a.up && !b.up) {
             SimLink link = a.links.of(a, b);
             scheduleHint(
-                    Pending.Kind.HINT_DOWN,
+                    QueuedEvent.Kind.HINT_DOWN,
                     link,
                     NEVER_CONNECTED,
                     link.hints(choices).between(MIN_HINT_NANOS, maxDetectionNanos()),
@@ -251,7 +261,7 @@ final class Links {
         }
     }
 
-    /** Opens a connection if it is possible, and tells neither end. */
+    /** Opens a connection if the nodes can connect, without notifying either end. */
     void connectAtOnce(SimNode a, SimNode b) {
         if (canConnect(a, b)) {
             a.links.of(a, b).connectedTo = b.incarnation;
@@ -262,7 +272,7 @@ final class Links {
     private void scheduleHintUp(SimLink link, long atMost, long cause) {
         if (link.connectedTo != link.to.incarnation) {
             long delay = link.hints(choices).between(Math.min(MIN_HINT_NANOS, atMost), atMost);
-            scheduleHint(Pending.Kind.HINT_UP, link, 0, delay, cause);
+            scheduleHint(QueuedEvent.Kind.HINT_UP, link, 0, delay, cause);
         }
     }
 
@@ -270,17 +280,22 @@ final class Links {
         return Math.max(MIN_HINT_NANOS, detector.withinNanos());
     }
 
-    /** Whether a node gets the last messages of a connection before it learns that the connection has closed. */
+    /**
+     * Returns whether a node gets the last messages of a connection before it learns that the connection has closed.
+     */
     boolean closesInOrder() {
         return !detector.oracle() && !simulation.network.closeOvertakes();
     }
 
-    /** The time for which the oracle may still be wrong. */
+    /** Returns for how much longer the oracle may suspect running nodes; zero or less once it is accurate. */
     private long inaccurateNanos() {
         return detector.oracle() ? detector.accurateFromNanos() - simulation.now : 0;
     }
 
-    /** Reports the end of a process to its peers: when its operating system closes the sockets, or by the oracle. */
+    /**
+     * Notifies the peers that a process has stopped, either through the sockets that its operating system closes or
+     * through the oracle.
+     */
     void processEnded(SimNode ended, boolean silent) {
         for (SimNode peer : ended.peers()) {
             SimLink own = ended.links.find(peer);
@@ -297,15 +312,15 @@ final class Links {
                 if (own != null && closesInOrder()) {
                     delay = Math.max(delay, own.lastArrival - simulation.now);
                 }
-                scheduleHint(Pending.Kind.HINT_DOWN, link, ended.incarnation, delay, simulation.events);
+                scheduleHint(QueuedEvent.Kind.HINT_DOWN, link, ended.incarnation, delay, simulation.events);
             }
         }
     }
 
-    private void scheduleHint(Pending.Kind kind, SimLink link, int incarnation, long delay, long cause) {
+    private void scheduleHint(QueuedEvent.Kind kind, SimLink link, int incarnation, long delay, long cause) {
         LongConsumer hint =
-                kind == Pending.Kind.HINT_UP ? by -> hintUp(link, by) : by -> hintDown(link, incarnation, by);
-        simulation.queue.add(new Pending.Step(kind, link.from, link.to.id, cause, hint), simulation.now + delay);
+                kind == QueuedEvent.Kind.HINT_UP ? by -> hintUp(link, by) : by -> hintDown(link, incarnation, by);
+        simulation.queue.add(new QueuedEvent.Step(kind, link.from, link.to.id, cause, hint), simulation.now + delay);
     }
 
     /** Reports a new connection, unless it is impossible by now or already known. */
@@ -321,13 +336,13 @@ final class Links {
             link.connectedTo = link.to.incarnation;
             if (inaccurateNanos() > 0) {
                 long delay = link.hints(choices).between(MIN_HINT_NANOS, 4 * maxDetectionNanos());
-                scheduleHint(Pending.Kind.HINT_DOWN, link, link.connectedTo, delay, cause);
+                scheduleHint(QueuedEvent.Kind.HINT_DOWN, link, link.connectedTo, delay, cause);
             }
             simulation.processes.notifyOfLink(link.from, link.to, true, cause);
         }
     }
 
-    /** Reports a lost connection, unless that is already known; it is restored if possible. */
+    /** Reports a lost connection, unless the node already knows. Schedules a reconnection if one is possible. */
     private void hintDown(SimLink link, long incarnation, long cause) {
         boolean neverConnected = incarnation == NEVER_CONNECTED && link.connectedTo == 0 && !link.to.up;
         if (!neverConnected && (link.connectedTo == 0 || link.connectedTo != incarnation)) {

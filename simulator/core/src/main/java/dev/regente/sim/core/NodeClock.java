@@ -1,7 +1,8 @@
 package dev.regente.sim.core;
 
 /**
- * A node's monotonic clock: virtual time with an offset and a slightly wrong rate. Exact in integers.
+ * A node's monotonic clock: virtual time with an offset and a slightly wrong rate (drift). All arithmetic uses
+ * integers, so results are the same on every platform.
  *
  * @param nanosBeforeZero how long before time zero the drift began
  */
@@ -15,23 +16,26 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         this(offset, driftPpb, 0);
     }
 
-    /** This clock set forward by {@code nanos}; back for a negative number. */
+    /** Returns this clock set forward by {@code nanos}; back for a negative number. */
     NodeClock shifted(long nanos) {
         return new NodeClock(offset + nanos, driftPpb, nanosBeforeZero);
     }
 
-    /** This clock after virtual time restarted from zero at {@code nanos}. */
+    /** Returns the equivalent clock after the simulation has redefined the time {@code nanos} as time zero. */
     NodeClock afterRestart(long nanos) {
         return driftPpb == 0 ? shifted(nanos) : new NodeClock(offset, driftPpb, nanosBeforeZero + nanos);
     }
 
-    /** A clock that shows the same at this moment and runs at another rate from then on. */
+    /** Returns a clock that shows the same value at {@code trueNanos} and has another drift from then on. */
     NodeClock withDrift(long trueNanos, long otherDriftPpb) {
         NodeClock other = new NodeClock(0, otherDriftPpb);
         return other.shifted(local(trueNanos) - other.local(trueNanos));
     }
 
-    /** The value of the clock at this moment. Never decreases, because the drift is far below 100 %. */
+    /**
+     * Returns what the clock shows at this virtual time. The value never decreases, because the drift is far below 100
+     * %.
+     */
     long local(long trueNanos) {
         if (driftPpb == 0) {
             return offset + trueNanos;
@@ -43,7 +47,7 @@ record NodeClock(long offset, long driftPpb, long nanosBeforeZero) {
         return offset + seconds * rate + rest * rate / BILLION; // rounded down: rest and rate are not negative
     }
 
-    /** The first moment at which the clock shows this value or more. */
+    /** Returns the first virtual time at which the clock shows at least this value. */
     long trueAt(long localNanos) {
         long wanted = localNanos - offset;
         if (driftPpb == 0) {

@@ -10,9 +10,9 @@ final class NodeTable {
     private static final int MAX_LISTED = 20;
     private static final int SPARE_NUMBERS = 1_024;
 
-    /** In the order of configuration. */
+    /** All nodes, in the order of configuration. */
     final List<SimNode> all;
-    /** Nodes with small numbers, by number: a fast lookup for every message. */
+    /** The nodes with small ids, indexed by id. Every message needs a lookup, and an array is faster than a map. */
     private final SimNode[] byNumber;
 
     private final Map<NodeId, SimNode> byId = new HashMap<>(); // looked up by id, never iterated
@@ -38,7 +38,7 @@ final class NodeTable {
         }
     }
 
-    /** The node with this id, or null. */
+    /** Returns the node with this id, or null. */
     SimNode find(NodeId id) {
         int number = id.number();
         return number < byNumber.length ? byNumber[number] : byId.get(id);

@@ -8,7 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** One event of a run, with its effects. The engine reuses one object for all events. */
+/**
+ * One event of a simulated run together with its effects, as checkers see it. The engine reuses one object for all
+ * events, so callers must copy what they want to keep.
+ */
 public final class Occurrence {
 
     /** The kinds of events. Kernels handle those up to {@code ASKED}; the others concern nodes and the network. */
@@ -33,13 +36,13 @@ public final class Occurrence {
         final long hash = StableHash.ofText(name());
         private final String word = Occurrence.word(this);
 
-        /** The kind in a trace. */
+        /** Returns the name of this kind in a trace. */
         public String word() {
             return word;
         }
     }
 
-    /** The decision of the network about a message. */
+    /** What the simulated network decided to do with a message. */
     public enum Fate {
         ON_ITS_WAY,
         LOST,
@@ -56,7 +59,7 @@ public final class Occurrence {
         final long hash = StableHash.ofText(name());
         private final String word = Occurrence.word(this);
 
-        /** The decision in a trace. */
+        /** Returns the name of this outcome in a trace. */
         public String word() {
             return word;
         }
@@ -118,95 +121,95 @@ public final class Occurrence {
         explanations.clear();
     }
 
-    /** The number of the event in the run, from 0. */
+    /** Returns the number of the event in the run, from 0. */
     public long index() {
         return index;
     }
 
-    /** Virtual time in nanoseconds. */
+    /** Returns the virtual time of the event, in nanoseconds. */
     public long atNanos() {
         return atNanos;
     }
 
-    /** The kind of the event. */
+    /** Returns the kind of the event. */
     public Kind kind() {
         return kind;
     }
 
-    /** The node concerned; null if there are several. */
+    /** Returns the node concerned; null if there are several. */
     public NodeId node() {
         return node;
     }
 
-    /** The part whose kernel handled the event; null if none did. */
+    /** Returns the name of the kernel that handled the event; null if none did. */
     public String part() {
         return part;
     }
 
-    /** The event as the kernel received it; null if none did. */
+    /** Returns the event as the kernel received it; null if none did. */
     public Event<?> event() {
         return event;
     }
 
-    /** The sender of the message received or dropped; null otherwise. */
+    /** Returns the sender of the message received or dropped; null otherwise. */
     public NodeId from() {
         return from;
     }
 
-    /** The message received or dropped; null otherwise. */
+    /** Returns the message received or dropped; null otherwise. */
     public Object message() {
         return message;
     }
 
-    /** The type name of the message received or dropped; null otherwise. */
+    /** Returns the type name of the message received or dropped; null otherwise. */
     public String messageType() {
         return type;
     }
 
-    /** The number under which the message received or dropped was sent; 0 otherwise. */
+    /** Returns the number under which the message received or dropped was sent; 0 otherwise. */
     public long messageNumber() {
         return number;
     }
 
-    /** What happened, in words, if no kernel handled it; else empty. */
+    /** Returns a description of an event that no kernel handled, such as a crash; empty for other events. */
     public String detail() {
         return detail;
     }
 
-    /** What the kernel threw, which stops its node; null if it threw nothing. */
+    /** Returns what the kernel threw, which stops its node; null if it threw nothing. */
     public Throwable failure() {
         return failure;
     }
 
     /**
-     * The number of the event that caused this one: that sent the message, started the timer, requested the write, made
-     * the ask or changed the connection. -1 if there is none, as for faults.
+     * Returns the number of the event that caused this one by sending the message, starting the timer, requesting the
+     * write, making the request or changing the connection. Returns -1 if there is none, as for faults.
      */
     public long cause() {
         return cause;
     }
 
-    /** Whether the kernel started a timer, or stopped a running one. */
+    /** Returns whether the kernel started a timer, or stopped a running one. */
     public boolean retimed() {
         return retimed;
     }
 
-    /** The messages sent, in order. */
+    /** Returns the messages sent, in order. */
     public List<Sent> sent() {
         return sent;
     }
 
-    /** The records written, in order. */
+    /** Returns the records written, in order. */
     public List<Written> written() {
         return written;
     }
 
-    /** The notices published, in order. */
+    /** Returns the notices published, in order. */
     public List<Notice> notices() {
         return notices;
     }
 
-    /** The explanations given, in order. */
+    /** Returns the explanations given, in order. */
     public List<Explanation> explanations() {
         return explanations;
     }

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The host of one kernel in one process. Rejects the same misuse as a real host. */
+/**
+ * The simulated {@link Host} of one kernel in one process: it carries out the kernel's sends, timers, writes and random
+ * choices. It rejects the same misuse as the production host.
+ */
 final class PartHost<M> implements Host<M> {
     private static final long MAX_DELAY = Long.MAX_VALUE / 4;
     private static final int MIN_PURGE = 32;
@@ -43,9 +46,9 @@ final class PartHost<M> implements Host<M> {
         final long hash;
         final Event.TimerFired<Object> fired;
         /** The timer's item in the queue. If the timer was restarted since, the item is rescheduled when it is due. */
-        Pending.Timeout queued;
-        /** The item of the last time that the timer fired, for the next start: most timers start again and again. */
-        Pending.Timeout spare;
+        QueuedEvent.Timeout queued;
+        /** The queue item from the timer's last firing, kept for reuse because most timers are restarted many times. */
+        QueuedEvent.Timeout spare;
 
         boolean running;
         long localDue;
@@ -61,8 +64,8 @@ final class PartHost<M> implements Host<M> {
             this.fired = new Event.TimerFired<>(name);
         }
 
-        /** Schedules this item for the last start of the timer. */
-        void enqueue(Pending.Timeout item, Engine simulation) {
+        /** Queues this item for the timer's most recent start. */
+        void enqueue(QueuedEvent.Timeout item, Engine simulation) {
             item.order = order;
             queued = item;
             simulation.queue.add(item, due, order);
@@ -128,18 +131,18 @@ final class PartHost<M> implements Host<M> {
         started.due = Math.max(simulation.now, node.clock.trueAt(localDue));
         started.order = simulation.queue.nextSequence();
         if (started.queued != null && started.queued.time <= started.due) {
-            // the queued item comes up earlier and is rescheduled then: a timeout that each message renews stays cheap
+            // The queued item is due earlier and is rescheduled then. This keeps frequently renewed timeouts cheap.
             return;
         }
         if (started.queued != null) {
             started.queued.cancelled = true;
         }
-        Pending.Timeout item = started.spare == null ? new Pending.Timeout(node, this, started) : started.spare;
+        QueuedEvent.Timeout item = started.spare == null ? new QueuedEvent.Timeout(node, this, started) : started.spare;
         started.spare = null;
         started.enqueue(item, simulation);
     }
 
-    /** The running timers by name, each with the moment of virtual time at which it is due. */
+    /** Returns the running timers by name, each with the moment of virtual time at which it is due. */
     SortedMap<String, Long> runningTimers() {
         SortedMap<String, Long> running = new TreeMap<>();
         for (Timer timer : allTimers()) {
@@ -191,15 +194,15 @@ final class PartHost<M> implements Host<M> {
             simulation.occurrence.retimed |= stopped.running;
             stopped.running = false;
             if (timers.size() > MIN_PURGE) {
-                // a kernel may stop thousands before the first is due, and a trace looks through all timers at each
-                // event
+                // A kernel may stop thousands of timers before the first is due, and tracing scans all timers at every
+                // event, so stopped ones are removed.
                 timers.remove(timer);
                 recentTimer = null;
             }
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // names are nearly always the same object; else the map finds them
+    @SuppressWarnings("ReferenceEquality") // a fast path: equal names are nearly always the same object
     private Timer timer(String timerName) {
         if (recentTimer != null && recentTimer.name == timerName) {
             return recentTimer;
@@ -211,7 +214,7 @@ final class PartHost<M> implements Host<M> {
         if (timer == null) {
             if (timers.size() >= purgeAbove) {
                 timers.values()
-                        .removeIf(old -> !old.running && old.queued == null); // timers with names for one use only
+                        .removeIf(old -> !old.running && old.queued == null); // drop timers that were used only once
                 purgeAbove = Math.max(MIN_PURGE, timers.size() * 2);
             }
             timer = new Timer(timerName);
@@ -272,7 +275,7 @@ final class PartHost<M> implements Host<M> {
         }
     }
 
-    /** The time on the node's clock at the last event. */
+    /** Returns the time on the node's clock at the last event. */
     long localNow() {
         return localNow;
     }

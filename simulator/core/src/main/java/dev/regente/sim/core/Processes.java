@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Starts, stops and resumes processes, and notifies them of their connections. */
+/** Starts, stops and resumes the processes of simulated nodes, and notifies them when connections open or close. */
 final class Processes {
     private final Engine engine;
 
@@ -17,9 +17,10 @@ final class Processes {
     }
 
     /**
-     * Starts a process; no effect if one runs.
+     * Starts a process on this node; does nothing if one is running.
      *
-     * @param runsAs the id under which it runs: the {@code id} object of a node
+     * @param runsAs the id under which the process runs. It must be the {@code id} instance of a node, because it is
+     *     compared by reference
      */
     void start(SimNode node, NodeId runsAs) {
         if (node.up) {
@@ -52,7 +53,10 @@ final class Processes {
         }
     }
 
-    /** Reports a process that already runs at time zero, with what it has published. Its kernels get no event. */
+    /**
+     * Tells the checkers about a process that is already running at time zero, and about the notices that it has
+     * published. Its kernels receive no event.
+     */
     void reportRunning(SimNode node, List<Notice> published) {
         for (int i = 0; i < node.parts.size(); i++) {
             PartHost<?> part = node.parts.get(i);
@@ -86,7 +90,7 @@ final class Processes {
         end(node, "stopped by " + failure.getClass().getSimpleName(), false);
     }
 
-    /** The first stack frame outside the JDK, whose frames differ between versions. */
+    /** Returns the first stack frame outside the JDK, whose frames differ between versions. */
     private static String firstFrame(Throwable failure) {
         for (StackTraceElement frame : failure.getStackTrace()) {
             if (!frame.getClassName().startsWith("java.")
@@ -97,18 +101,21 @@ final class Processes {
         return "";
     }
 
-    /** Resumes a process. Whether timers or messages come first then depends on its event loop, so it is drawn. */
+    /**
+     * Resumes a paused process. In a real process it depends on the event loop whether overdue timers or queued
+     * messages are handled first, so the order is drawn at random.
+     */
     void resume(SimNode node) {
         node.paused = false;
         engine.recordEvent(Occurrence.Kind.RESUMED, node, "goes on");
-        List<Pending> stalled = new ArrayList<>(node.stalled);
+        List<QueuedEvent> stalled = new ArrayList<>(node.stalled);
         node.stalled.clear();
-        // a slow process had begun with these before the pause
+        // Items that a slow process had started to handle before the pause come first.
         stalled.sort(Comparator.comparing(item -> !item.served));
         int order = node.crashStream().choose(3);
         if (order > 0) {
             boolean timersFirst = order == 1;
-            stalled.sort(Comparator.comparing(item -> item instanceof Pending.Timeout != timersFirst));
+            stalled.sort(Comparator.comparing(item -> item instanceof QueuedEvent.Timeout != timersFirst));
         }
         stalled.forEach(item -> engine.queue.add(item, engine.now));
     }

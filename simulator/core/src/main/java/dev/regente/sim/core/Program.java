@@ -7,14 +7,18 @@ import dev.regente.election.kernel.Notice;
 import java.util.List;
 
 /**
- * The program that runs on the nodes. Called on the simulation's thread. Must be free of clocks, randomness and hidden
- * state, so that runs can be repeated.
+ * The software that simulated nodes run. A process consists of one or more <i>parts</i>, each a named kernel (a
+ * deterministic state machine). Methods are called on the simulation's thread. They must not use clocks, randomness or
+ * hidden state, so that runs can be repeated.
  */
 public interface Program {
-    /** The most nodes that are all connected to each other by default. */
+    /** The largest cluster in which all nodes are connected to each other by default. */
     int MESH = 1_000;
 
-    /** The largest textbook ring that gets an event for each connection at its start; n² events would be most of a larger run. */
+    /**
+     * The largest textbook ring that gets a start-up event for each connection. In a larger ring, these n² events would
+     * dominate the run.
+     */
     int MOST_ANNOUNCED = 100;
 
     /**
@@ -24,17 +28,17 @@ public interface Program {
     List<Part<?>> parts(NodeId node);
 
     /**
-     * Returns the asks that follow from a notice, for parts of the same node. They arrive later as events of their own,
-     * in order, as between two threads; a crash in between loses them.
+     * Returns the requests that a published notice triggers for other parts of the same node. They are delivered later
+     * as separate events, in order, as through a queue between two threads; a crash in between loses them.
      */
     default List<Routed> route(NodeId node, String part, Notice notice) {
         return List.of();
     }
 
     /**
-     * The peers with which this node keeps a connection; its kernels are notified when one opens or closes. If a node
-     * lists another, the other must list it too; the node itself may be included. Messages can be sent between any two
-     * nodes.
+     * Returns the peers with which this node keeps a connection; its kernels are notified when one opens or closes. If
+     * a node lists another, the other must list it too; the node itself may be included. Messages can be sent between
+     * any two nodes.
      *
      * <p>By default all nodes, or none if there are more than {@value #MESH}, because a larger full mesh is too
      * expensive.
@@ -45,30 +49,35 @@ public interface Program {
         return all.size() <= MESH ? all : List.of();
     }
 
-    /** Whether the connections between the first processes are open from the start, without an event for each. */
+    /**
+     * Returns whether the connections between the first processes are open from the start, without an event for each.
+     */
     default boolean startsConnected() {
         return false;
     }
 
-    /** Whether this node has a disk that outlives its process. Otherwise each process has a new disk, with another identity. */
+    /**
+     * Returns whether this node has a disk that outlives its process. Otherwise each process has a new disk, with
+     * another identity.
+     */
     default boolean keepsDisk(NodeId node) {
         return true;
     }
 
     /**
-     * Whether time passes as in textbooks: a message that arrives at the very instant of a timeout is in time, and a
-     * connection opens without delay, so that a node that has returned is not skipped.
+     * Returns whether time passes as in textbooks: a message that arrives at the very instant of a timeout is in time,
+     * and a connection opens without delay, so that a node that has returned is not skipped.
      */
     default boolean hasTextbookTiming() {
         return false;
     }
 
-    /** Whether this store keeps only its last record, instead of all. */
+    /** Returns whether this store keeps only its last record, instead of all. */
     default boolean keepsOnlyLast(String part, String store) {
         return false;
     }
 
-    /** The name under which a message is counted and traced: the textbook name where there is one. */
+    /** Returns the name under which a message is counted and traced: the textbook name where there is one. */
     default String messageType(String part, Object message) {
         return message.getClass().getSimpleName();
     }
@@ -80,6 +89,6 @@ public interface Program {
      */
     record Part<M>(String name, Kernel<M> kernel) {}
 
-    /** An ask for one part. */
+    /** A request, with the name of the part that receives it. */
     record Routed(String part, Ask ask) {}
 }

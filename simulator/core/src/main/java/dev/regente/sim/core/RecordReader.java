@@ -3,8 +3,9 @@ package dev.regente.sim.core;
 import java.util.function.Function;
 
 /**
- * Reads the components of records, for {@link StableHash}. A service: this module reads the messages of its own
- * algorithms without reflection, which a browser lacks. The module {@code simulator} reads all others.
+ * A service that gives {@link StableHash} access to the components of Java records. The browser build has no
+ * reflection, so this module lists the records of its own algorithms by hand; the module {@code simulator} reads all
+ * others by reflection.
  */
 public interface RecordReader {
 
@@ -13,12 +14,17 @@ public interface RecordReader {
      */
     Function<Object, Object[]> reader(Class<?> type);
 
-    /** Returns the name under which records of a renamed class are hashed, so that recorded runs replay; null for others. */
+    /**
+     * Returns the name under which records of a renamed class are hashed, so that recorded runs replay; null for
+     * others.
+     */
     default String formerName(Class<?> type) {
         return null;
     }
 
-    /** Whether this reads records of every class, but slowly; it is then used last. */
+    /**
+     * Returns whether this reader supports every record class. Such a reader is slow, so it is used only as a fallback.
+     */
     default boolean readsAll() {
         return false;
     }

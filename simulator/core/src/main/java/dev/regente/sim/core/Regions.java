@@ -7,8 +7,8 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Regions of nodes, with the latency from each to each other. Within a region, it is that of the network unless {@code
- * latencies} has another.
+ * Groups nodes into regions, such as data centres, and gives the latency between each pair of regions. Within a region
+ * the network's default latency applies, unless {@code latencies} has an entry for that region.
  */
 public record Regions(List<Region> regions, List<Route> latencies) {
     /** No regions: the latency of the network is that of every link. */
@@ -25,7 +25,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
     /**
      * The latency from one region to another.
      *
-     * @param bothWays whether it is also that of the opposite direction
+     * @param bothWays whether the latency also applies in the opposite direction
      */
     public record Route(String from, String to, boolean bothWays, Latency latency) {
         private boolean leads(String start, String end) {
@@ -69,7 +69,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
         }
     }
 
-    /** Whether there are no regions. */
+    /** Returns whether there are no regions. */
     boolean isEmpty() {
         return regions.isEmpty();
     }
@@ -92,7 +92,7 @@ public record Regions(List<Region> regions, List<Route> latencies) {
                 .orElse("");
     }
 
-    /** Returns the same regions after the nodes got other ids. */
+    /** Returns a copy in which each node id is replaced by the result of {@code newId}. */
     public Regions renamed(UnaryOperator<NodeId> newId) {
         return new Regions(
                 regions.stream()

@@ -10,33 +10,35 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * The disk of one node: the durable records and the unsynced writes of each part and store. A crash keeps the durable
- * records and, of the unsynced writes, a drawn number of the oldest.
+ * The simulated disk of one node, with the durable records and the unsynced writes of each store. A crash keeps all
+ * durable records, and a randomly chosen prefix of the unsynced writes.
  */
 public final class SimDisk {
     private final Map<String, Store> stores = new TreeMap<>();
     private long identity;
-    /** The number of the last copy from which it returned, 0 if none; see {@link Restored#copy}. */
+    /**
+     * Identifies the backup from which this disk was last restored, or 0 if there is none; see {@link Restored#copy}.
+     */
     private long copy;
-    /** The time, if the disk remembers what it contained before; else null. */
+    /** Supplies the current time while the disk keeps a history of its contents; otherwise null. */
     private LongSupplier history;
 
     SimDisk(long identity) {
         this.identity = identity;
     }
 
-    /** The random number that identifies this disk. */
+    /** Returns the random number that identifies this disk. */
     public long identity() {
         return identity;
     }
 
-    /** The durable records, which every restart finds, oldest first. */
+    /** Returns the durable records, which every restart finds, oldest first. */
     public List<Value> durable(String part, String store) {
         Store found = stores.get(key(part, store));
         return found == null ? List.of() : List.copyOf(found.durable);
     }
 
-    /** The writes that are not durable yet, oldest first. */
+    /** Returns the writes that are not durable yet, oldest first. */
     public List<Value> unsynced(String part, String store) {
         Store found = stores.get(key(part, store));
         List<Value> records = new ArrayList<>();
@@ -67,7 +69,7 @@ public final class SimDisk {
         return found;
     }
 
-    /** The durable records of this part. */
+    /** Returns the durable records of this part. */
     public Restored restored(String part) {
         Map<String, List<Value>> found = new TreeMap<>();
         ofPart(part).forEach(store -> found.put(store.name, store.durable));
@@ -75,10 +77,10 @@ public final class SimDisk {
     }
 
     /**
-     * Ends the process: each store keeps a drawn number of its unsynced writes, the oldest first. The next one may be
+     * Applies a crash: each store keeps a random prefix of its unsynced writes, and the write after that prefix may be
      * torn.
      *
-     * @return the torn writes, in words that follow "crashes"; empty if there are none
+     * @return a description of the torn writes, to be appended to the word "crashes"; empty if there are none
      */
     String crash(Conditions.Storage storage, Supplier<Choices.Stream> choices) {
         StringBuilder torn = new StringBuilder();
@@ -107,25 +109,25 @@ public final class SimDisk {
         copy = 0;
     }
 
-    /** Remembers from now on what it contains, so that a copy of it can return. */
+    /** Starts to keep a history of the contents, so that an older state can be restored later. */
     void keepHistory(LongSupplier time) {
         history = time;
         for (Store store : stores.values()) {
             store.history = time;
-            store.remember();
+            store.recordSnapshot();
         }
     }
 
     /**
-     * Replaces the content by what it was at this time.
+     * Restores the contents that the disk had at this time.
      *
-     * @param number the number of the copy that the node sees; 0 if nothing shows that it is one
+     * @param number the id by which the node can recognize the backup; 0 if the node cannot detect the restore
      */
     void returnTo(long nanos, long number) {
-        // a copy contains at least the first record: an empty disk would be a new one
+        // A backup contains at least the first record, because an empty disk would look like a new one.
         long first = stores.values().stream()
-                .filter(store -> !store.past.isEmpty())
-                .mapToLong(store -> store.past.get(0).nanos())
+                .filter(store -> !store.snapshots.isEmpty())
+                .mapToLong(store -> store.snapshots.get(0).nanos())
                 .min()
                 .orElse(nanos);
         stores.values().forEach(store -> store.returnTo(Math.max(first, nanos)));
@@ -139,8 +141,8 @@ public final class SimDisk {
     /** A write that waits for its fsync. */
     record Write(long ticket, Value record, long cause) {}
 
-    /** What a store contained from this time on: so many records, of which this was the last. */
-    private record Past(long nanos, int size, Value last) {}
+    /** The state of a store from the time {@code nanos} on: its number of records, and the last of them. */
+    private record Snapshot(long nanos, int size, Value last) {}
 
     /** A store of one part: one file on the disk. */
     static final class Store {
@@ -152,10 +154,10 @@ public final class SimDisk {
         boolean syncing;
         boolean failed;
         int batch;
-        /** The time, if this store remembers its past; else null. */
+        /** Supplies the current time while this store keeps a history; otherwise null. */
         LongSupplier history;
 
-        final List<Past> past = new ArrayList<>(0);
+        final List<Snapshot> snapshots = new ArrayList<>(0);
 
         Store(String part, String name, boolean onlyLast) {
             this.part = part;
@@ -163,7 +165,10 @@ public final class SimDisk {
             this.onlyLast = onlyLast;
         }
 
-        /** Draws how many unsynced writes are on the disk after all: none after a failed one, as it left a gap. */
+        /**
+         * Draws how many unsynced writes reached the disk anyway. None survive after a failed write, because that write
+         * left a gap in the file.
+         */
         int drawSurvivors(boolean mayLose, Supplier<Choices.Stream> choices) {
             if (failed) {
                 return 0;
@@ -182,25 +187,27 @@ public final class SimDisk {
                 }
                 durable.add(write.record);
             }
-            remember();
+            recordSnapshot();
             return kept;
         }
 
-        void remember() {
+        void recordSnapshot() {
             if (history != null && !durable.isEmpty()) {
-                past.add(new Past(history.getAsLong(), durable.size(), durable.get(durable.size() - 1)));
+                snapshots.add(new Snapshot(history.getAsLong(), durable.size(), durable.get(durable.size() - 1)));
             }
         }
 
         void returnTo(long nanos) {
-            while (!past.isEmpty() && past.get(past.size() - 1).nanos() > nanos) {
-                past.remove(past.size() - 1);
+            while (!snapshots.isEmpty() && snapshots.get(snapshots.size() - 1).nanos() > nanos) {
+                snapshots.remove(snapshots.size() - 1);
             }
-            int size = past.isEmpty() ? 0 : past.get(past.size() - 1).size();
+            int size = snapshots.isEmpty()
+                    ? 0
+                    : snapshots.get(snapshots.size() - 1).size();
             durable.subList(Math.min(size, durable.size()), durable.size()).clear();
             if (onlyLast && size > 0) {
                 durable.clear();
-                durable.add(past.get(past.size() - 1).last());
+                durable.add(snapshots.get(snapshots.size() - 1).last());
             }
         }
     }

@@ -2,7 +2,10 @@ package dev.regente.sim.core;
 
 import java.util.function.Consumer;
 
-/** The link from one node to another; created when it is first used. */
+/**
+ * One direction of the simulated network link between two nodes, with its cuts and its connection state. It is created
+ * on first use.
+ */
 final class SimLink {
     final SimNode from;
     final SimNode to;
@@ -19,7 +22,7 @@ final class SimLink {
         this.to = to;
     }
 
-    /** The stream that draws losses and latencies of messages. */
+    /** Returns the stream that draws losses and latencies of messages. */
     Choices.Stream transit(Choices choices) {
         if (transit == null) {
             transit = choices.stream(label());
@@ -27,7 +30,7 @@ final class SimLink {
         return transit;
     }
 
-    /** The latency between the regions of the two nodes. */
+    /** Returns the latency between the regions of the two nodes. */
     Latency latency(Conditions.Network network) {
         if (latency == null) {
             Regions regions = network.regions();
@@ -36,7 +39,7 @@ final class SimLink {
         return latency;
     }
 
-    /** The stream that draws when {@code from} notices changes of its connection. */
+    /** Returns the stream that draws when {@code from} notices changes of its connection. */
     Choices.Stream hints(Choices choices) {
         if (hints == null) {
             hints = choices.stream(label() + "/hint");
@@ -54,7 +57,7 @@ final class SimLink {
         private int used;
         private SimLink recent;
 
-        /** The link to this node; null if it was never used. */
+        /** Returns the link to this node; null if it was never used. */
         SimLink find(SimNode to) {
             SimLink last = recent;
             if (last != null && last.to == to) {
@@ -70,7 +73,7 @@ final class SimLink {
             return found;
         }
 
-        /** The link to this node; created if necessary. */
+        /** Returns the link to this node; created if necessary. */
         SimLink of(SimNode from, SimNode to) {
             SimLink link = find(to);
             return link != null ? link : add(new SimLink(from, to));
@@ -94,7 +97,10 @@ final class SimLink {
             return link;
         }
 
-        /** The slot of this link, or the free one for it. At least half of the slots are free. */
+        /**
+         * Returns the slot of the link to this node, or the free slot where it belongs. The search ends because the
+         * table is never full.
+         */
         private static int slot(SimLink[] slots, SimNode to) {
             int mask = slots.length - 1;
             int at = ((to.index * 0x9E3779B9) >>> 7) & mask;

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** One node: its clock, its disk, and the process that runs on it, if any. */
+/** A simulated machine: its clock, its disk, and the process that runs on it, if any. */
 final class SimNode {
     private static final long MIN_ASK_NANOS = 1_000;
     private static final long MAX_ASK_NANOS = 200_000;
@@ -18,7 +18,7 @@ final class SimNode {
     final int index;
     final SimDisk disk;
     final SimLink.Table links = new SimLink.Table();
-    final List<Pending> stalled = new ArrayList<>(0);
+    final List<QueuedEvent> stalled = new ArrayList<>(0);
     List<PartHost<?>> parts = List.of();
     NodeClock clock = NodeClock.PERFECT;
     private Choices.Stream timerStream;
@@ -52,7 +52,7 @@ final class SimNode {
         disk = new SimDisk(simulation.choices.unsharedStream(label("disk")).bits());
     }
 
-    /** The name of its region, which never changes. */
+    /** Returns the name of its region, which never changes. */
     String region(Regions regions) {
         if (region == null) {
             region = regions.regionOf(id);
@@ -64,9 +64,9 @@ final class SimNode {
         return "node/" + id.number() + "/" + what;
     }
 
-    // Streams are created at first use, because most of a million nodes need few of them.
+    // Streams are created on first use to save memory, because most nodes of a very large cluster need few of them.
 
-    /** Draws the moments at which timers fire. */
+    /** Returns the stream that draws when timers fire. */
     Choices.Stream timerStream() {
         if (timerStream == null) {
             timerStream = simulation.choices.stream(label("timer"));
@@ -74,7 +74,10 @@ final class SimNode {
         return timerStream;
     }
 
-    /** Draws which writes survive crashes and failed disks, and in which order a resumed process catches up. */
+    /**
+     * Returns the stream that draws which writes survive a crash or disk failure, and in which order a resumed process
+     * catches up.
+     */
     Choices.Stream crashStream() {
         if (crashStream == null) {
             crashStream = simulation.choices.stream(label("crash"));
@@ -96,7 +99,7 @@ final class SimNode {
         return syncStream;
     }
 
-    /** The nodes with which this one keeps a connection, in the order of configuration. */
+    /** Returns the nodes with which this one keeps a connection, in the order of configuration. */
     List<SimNode> peers() {
         List<SimNode> peers = new ArrayList<>();
         for (NodeId peer : simulation.program.connections(id, simulation.conditions.nodes())) {
@@ -144,13 +147,16 @@ final class SimNode {
         return runsAs == id;
     }
 
-    /** Ends the process, its unsynced writes, timers and queues. Returns the torn writes in words. */
+    /**
+     * Stops the process and discards its timers and queued events; unsynced writes may be lost. Returns a description
+     * of the torn writes.
+     */
     String stop() {
         String torn = disk.crash(simulation.conditions.storage(), this::crashStream);
         up = false;
         paused = false;
-        for (Pending item : stalled) {
-            if (item instanceof Pending.Message message) {
+        for (QueuedEvent item : stalled) {
+            if (item instanceof QueuedEvent.Message message) {
                 message.count.dropped++;
             }
         }
@@ -193,7 +199,7 @@ final class SimNode {
         return null;
     }
 
-    /** Delivers an ask to a part as over a queue between two threads: a little later, and in order. */
+    /** Delivers a request to a part after a short delay and in order, as a queue between two threads would. */
     void deliverAsk(Program.Routed routed) {
         deliverAsk(routed, askStream().between(MIN_ASK_NANOS, MAX_ASK_NANOS));
     }
@@ -209,7 +215,8 @@ final class SimNode {
         LongConsumer deliver =
                 cause -> simulation.dispatch(part, this, Occurrence.Kind.ASKED, event, StableHash.of(ask), cause);
         simulation.queue.add(
-                new Pending.Step(Pending.Kind.ASK, this, ask, simulation.currentEvent, deliver), part.lastAskNanos);
+                new QueuedEvent.Step(QueuedEvent.Kind.ASK, this, ask, simulation.currentEvent, deliver),
+                part.lastAskNanos);
     }
 
     void write(PartHost<?> part, String name, long ticket, Value record) {
@@ -237,7 +244,10 @@ final class SimNode {
         store.batch = store.unsynced.size();
         long latency = simulation.conditions.storage().sync().draw(syncStream());
         simulation.schedule(
-                Pending.Kind.SYNC, this, simulation.now + latency + extraSyncNanos, () -> syncFinished(part, store));
+                QueuedEvent.Kind.SYNC,
+                this,
+                simulation.now + latency + extraSyncNanos,
+                () -> syncFinished(part, store));
     }
 
     /** Handles the end of an fsync: reports its writes, and starts the next one if more are waiting. */
@@ -259,11 +269,11 @@ final class SimNode {
 
     private void reportWrite(boolean failed, PartHost<?> part, SimDisk.Write write) {
         long ticket = write.ticket();
-        Pending.Kind kind = failed ? Pending.Kind.PERSIST_FAILED : Pending.Kind.DURABLE;
+        QueuedEvent.Kind kind = failed ? QueuedEvent.Kind.PERSIST_FAILED : QueuedEvent.Kind.DURABLE;
         Occurrence.Kind seen = failed ? Occurrence.Kind.PERSIST_FAILED : Occurrence.Kind.DURABLE;
         Event<?> event =
                 failed ? new Event.PersistFailed<>(ticket, "simulated disk failure") : new Event.Durable<>(ticket);
         LongConsumer report = cause -> simulation.dispatch(part, this, seen, event, ticket, cause);
-        simulation.queue.add(new Pending.Step(kind, this, null, write.cause(), report), simulation.now);
+        simulation.queue.add(new QueuedEvent.Step(kind, this, null, write.cause(), report), simulation.now);
     }
 }

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One run of a program. Virtual time in nanoseconds from zero; events in the order of (time, sequence).
- * Single-threaded; never blocks.
+ * A deterministic discrete-event simulation of one run of a distributed program. Time is virtual, in nanoseconds from
+ * zero, and events are handled in order of time and then of scheduling. It is single-threaded and never blocks.
  *
- * <p>Set it up, add checkers, schedule faults and asks, then {@link #run}. A kernel that throws is a violation and
- * stops its node; only a defect of a checker or of the caller causes an exception.
+ * <p>Configure it, add checkers, schedule faults and requests (asks), then call {@link #run}. An exception in a kernel
+ * is reported as a violation and stops that node; only a bug in a checker or in the caller makes a method throw.
  */
 public final class Simulation implements World {
     final Engine engine;
@@ -53,7 +53,10 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Limits the number of events. A run with more is taken for endless and reported as a violation. */
+    /**
+     * Limits the number of events. A run that reaches the limit is assumed to be endless, and is reported as a
+     * violation.
+     */
     public Simulation eventLimit(long limit) {
         engine.eventLimit = limit;
         return this;
@@ -72,7 +75,7 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** Computes no fingerprint, which takes most of the time in a browser. */
+    /** Turns the fingerprint off. In a browser, computing it takes most of the run time. */
     public Simulation withoutFingerprint() {
         engine.hashed = false;
         engine.fingerprint = new Fingerprint.Rolling(0);
@@ -85,7 +88,7 @@ public final class Simulation implements World {
         return this;
     }
 
-    /** The fingerprint of each ingredient alone, in the order of {@link Fingerprint#INGREDIENTS}. */
+    /** Returns the fingerprint of each ingredient alone, in the order of {@link Fingerprint#INGREDIENTS}. */
     public List<Fingerprint> apart() {
         List<Fingerprint> each = new ArrayList<>();
         for (int i = 0; i < Fingerprint.INGREDIENTS.length(); i++) {
@@ -110,8 +113,8 @@ public final class Simulation implements World {
      * Lets this share of all events be handled a second time, by a second kernel in the same saved state. A difference
      * is the violation {@code handler-twin}. The run itself does not change.
      *
-     * @param ppm at most half a million
-     * @param again the same program, opened anew
+     * @param ppm the share of events, in parts per million; at most 500,000
+     * @param again a separate instance of the same program
      */
     public Simulation handlersTwice(int ppm, Program again) {
         engine.handlerTwin = ppm == 0 ? null : new HandlerTwin(engine, ppm, again);
@@ -122,10 +125,10 @@ public final class Simulation implements World {
     }
 
     /**
-     * Lets the nodes reach a steady state before time zero: runs with a calm network until the condition holds at a
-     * whole millisecond. That moment becomes time zero; clocks, disks, timers and connections stay as they are. At time
-     * zero each process repeats, in an event of the kind STARTED, its last notice of each kind. Must be called before
-     * checkers are added.
+     * Lets the nodes reach a steady state before time zero: runs with a fault-free network until the condition holds at
+     * a whole millisecond. That moment becomes time zero; clocks, disks, timers and connections stay as they are. At
+     * time zero each process repeats, in an event of the kind STARTED, its last notice of each kind. Must be called
+     * before checkers are added.
      *
      * @param mostNanos how long to try
      * @return whether the condition came true; otherwise this simulation is of no further use
@@ -137,7 +140,7 @@ public final class Simulation implements World {
         }
         engine.network = Conditions.Network.CALM;
         engine.fingerprint = new Fingerprint.Rolling(0); // the fingerprint begins at time zero
-        boolean settled = Settling.run(engine, condition, mostNanos);
+        boolean settled = SteadyStateSetup.run(engine, condition, mostNanos);
         engine.network = engine.conditions.network();
         return settled;
     }
@@ -149,7 +152,7 @@ public final class Simulation implements World {
         while (step(untilNanos)) {
             // each step is one event
         }
-        if (!engine.violations.endRun()) {
+        if (!engine.violations.shouldEndRun()) {
             engine.now = Math.max(engine.now, untilNanos);
             engine.checkers.forEach(checker -> checker.atEnd(this));
         }
@@ -162,27 +165,33 @@ public final class Simulation implements World {
 
     // ---- the next event, chosen by the caller
 
-    /** The number of queued items; some may be obsolete. */
+    /** Returns the number of queued items; some may be obsolete. */
     public int waiting() {
         return engine.queue.size();
     }
 
-    /** The events that wait to happen, earliest first. Slow. */
+    /** Returns the events that wait to happen, earliest first. Slow. */
     public List<Waiting> waitingList() {
         return waiting.waiting();
     }
 
-    /** Whether an event of {@link #waitingList} is due by this moment. */
+    /** Returns whether an event of {@link #waitingList} is due by this moment. */
     public boolean hasEventUntil(long nanos) {
         return waiting.hasEventUntil(nanos);
     }
 
-    /** The other events: what arrived at paused processes, and messages that a fault holds back. */
+    /**
+     * Returns the events that cannot happen yet: those that arrived at paused processes, and messages that a fault
+     * holds back.
+     */
     public List<Waiting> stalledList() {
         return waiting.stalled();
     }
 
-    /** The message or ask with this id in {@link #waitingList} or {@link #stalledList}; null if there is none. */
+    /**
+     * Returns the message or request with this id in {@link #waitingList} or {@link #stalledList}; null if there is
+     * none.
+     */
     public Object waitingContent(long id) {
         return waiting.content(id);
     }
@@ -217,10 +226,10 @@ public final class Simulation implements World {
 
     /** Schedules an action at a moment of virtual time, before everything scheduled later for the same moment. */
     public void at(long nanos, Consumer<Simulation> action) {
-        engine.schedule(Pending.Kind.ACTION, null, Math.max(now(), nanos), () -> action.accept(this));
+        engine.schedule(QueuedEvent.Kind.ACTION, null, Math.max(now(), nanos), () -> action.accept(this));
     }
 
-    /** Delivers an ask to a part of this node, soon and in order. Returns false if the node is down. */
+    /** Delivers a request (an ask) to a part of this node, soon and in order. Returns false if the node is down. */
     public boolean ask(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.existing(id);
         if (node.up) {
@@ -229,7 +238,7 @@ public final class Simulation implements World {
         return node.up;
     }
 
-    /** Delivers an ask to a part of this node at this very instant; no effect if the node is down. */
+    /** Delivers a request (an ask) to a part of this node at this very instant; no effect if the node is down. */
     public void askNow(NodeId id, String part, Ask ask) {
         SimNode node = engine.nodes.existing(id);
         if (node.up) {
@@ -273,17 +282,17 @@ public final class Simulation implements World {
         }
     }
 
-    /** Makes all disks remember what they contain from now on, for {@link #returnDisk}. */
+    /** Makes all disks keep a history of their contents from now on, for {@link #returnDisk}. */
     public void keepDiskHistory() {
         engine.nodes.all.forEach(node -> node.disk.keepHistory(this::now));
     }
 
     /**
-     * Replaces the disk of a node that is down by an older copy of it, as when somebody restores a backup of its
-     * directory. Needs {@link #keepDiskHistory}.
+     * Restores the disk of a node that is down from an older copy, as from a backup of its directory.
+     * {@link #keepDiskHistory} must have been called before.
      *
      * @param agoNanos the age of the copy
-     * @param silent whether nothing on the machine shows this, as after the roll-back of a whole file system
+     * @param silent whether the node cannot detect the restore, as after the roll-back of a whole file system
      */
     public void returnDisk(NodeId id, long agoNanos, boolean silent) {
         SimNode node = engine.nodes.existing(id);
@@ -302,7 +311,7 @@ public final class Simulation implements World {
         SimNode node = engine.nodes.existing(id);
         if (node.up && !node.paused) {
             node.paused = true;
-            engine.schedule(Pending.Kind.RESUME, node, now() + nanos, () -> engine.processes.resume(node));
+            engine.schedule(QueuedEvent.Kind.RESUME, node, now() + nanos, () -> engine.processes.resume(node));
             engine.recordEvent(Occurrence.Kind.PAUSED, node, "stands still for " + Trace.seconds(nanos) + " s");
         }
     }
@@ -314,7 +323,9 @@ public final class Simulation implements World {
         cut(from, to, false);
     }
 
-    /** Cuts like {@link #cut(NodeId, NodeId)}; a silent cut closes no connection. */
+    /**
+     * Cuts one direction like {@link #cut(NodeId, NodeId)}. A silent cut loses messages without closing the connection.
+     */
     public void cut(NodeId from, NodeId to, boolean silent) {
         engine.links.cut(engine.nodes.existing(from), engine.nodes.existing(to), silent);
         engine.recordEvent(Occurrence.Kind.NETWORK, null, "cut " + from + "->" + to);
@@ -427,22 +438,22 @@ public final class Simulation implements World {
         engine.stateHashes.hashAll();
     }
 
-    /** The hash of the run so far. */
+    /** Returns the hash of the run so far. */
     public Fingerprint fingerprint() {
         return engine.fingerprint.value();
     }
 
-    /** Whether another run has the same fingerprint so far. */
+    /** Returns whether another run has the same fingerprint so far. */
     boolean isLike(Simulation other) {
         return engine.fingerprint.sameAs(other.engine.fingerprint);
     }
 
-    /** The number of events so far. */
+    /** Returns the number of events so far. */
     public long events() {
         return engine.events;
     }
 
-    /** Message counts so far. */
+    /** Returns the message counts so far. */
     public Traffic traffic() {
         return engine.traffic;
     }
@@ -452,22 +463,25 @@ public final class Simulation implements World {
         engine.traffic = engine.traffic.restarted();
     }
 
-    /** The source of the run's choices. */
+    /** Returns the source of the run's choices. */
     public Choices choices() {
         return engine.choices;
     }
 
-    /** The last event; the next event reuses the object. */
+    /** Returns the last event; the next event reuses the object. */
     public Occurrence last() {
         return engine.occurrence;
     }
 
-    /** The violations so far, in order. */
+    /** Returns the violations so far, in order. */
     public List<Violation> violations() {
         return engine.violations.all();
     }
 
-    /** The violations outside the assumptions so far, in order; at most a hundred. */
+    /**
+     * Returns the findings so far, in order and at most a hundred. A finding is a violation that does not fail the run,
+     * because the algorithm does not guarantee the property under these conditions.
+     */
     public List<Violation> findings() {
         return engine.violations.findings();
     }
@@ -509,7 +523,7 @@ public final class Simulation implements World {
         return engine.links.connected(engine.nodes.existing(one), engine.nodes.existing(other));
     }
 
-    /** The running timers of a part by name, each with the moment of virtual time at which it is due. */
+    /** Returns the running timers of a part by name, each with the moment of virtual time at which it is due. */
     public SortedMap<String, Long> timers(NodeId id, String part) {
         return engine.nodes.existing(id).part(part).runningTimers();
     }

@@ -19,7 +19,7 @@ import java.util.function.Function;
  * are hashed by their text.
  */
 public final class StableHash {
-    /** The known record classes, copied when a class is added; an entry lost to another thread is created again. */
+    /** A copy-on-write cache of the known record classes. An entry that is lost in a race is simply computed again. */
     private static volatile Map<Class<?>, Shape> shapes = Map.of();
 
     /** Loaded once, because each search for a service reads all jars. */
@@ -27,7 +27,7 @@ public final class StableHash {
 
     private StableHash() {}
 
-    /** The hash of any object, or of null. */
+    /** Returns the hash of any object, or of null. */
     public static long of(Object value) {
         if (value == null) {
             return 0x6E756C6CL;
@@ -54,7 +54,7 @@ public final class StableHash {
         return ofComposite(value);
     }
 
-    /** The hash of a text. */
+    /** Returns the hash of a text. */
     public static long ofText(String text) {
         long hash = 0xCBF29CE484222325L;
         for (int i = 0; i < text.length(); i++) {

@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Adds the states of kernels to the fingerprint, at intervals and only for nodes with new events. */
+/**
+ * Adds the kernels' states to the run's fingerprint. To save time it does so only at intervals, and only for nodes that
+ * have handled events since.
+ */
 final class StateHashes {
     private static final int EVERY = 1024;
     private static final int MAX_AT_ONCE = 128;
-    /** By the name of a kernel's state, the fields that earlier releases lack. */
+    /** The state fields that were added after earlier releases recorded their runs, by the name of the state. */
     private static final Map<String, Set<String>> LATER_FIELDS = Map.of(
             "election",
             Set.of(Deadlines.FIELD),
@@ -74,7 +77,10 @@ final class StateHashes {
         }
     }
 
-    /** Leaves out what runs of earlier releases lack. It follows from the events, which are hashed. */
+    /**
+     * Removes the fields that earlier releases did not have, so that their recorded fingerprints still match. These
+     * fields follow from the events, which are hashed anyway.
+     */
     private static Value asRecorded(Value state) {
         if (!(state instanceof Value.Rec rec) || !LATER_FIELDS.containsKey(rec.name())) {
             return state;

@@ -8,18 +8,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 
-/** Which nodes have a link to each other. */
+/** The shape of the simulated network: which nodes have a direct link to each other. */
 public sealed interface Topology permits Topology.Complete, Topology.Torus, Topology.Random, Topology.Links, Graph {
     /**
      * Returns the links between these nodes; null if each has one to every other.
      *
      * @param nodes in the order of configuration
-     * @param seed draws what is random
+     * @param seed the seed for a random topology
      * @throws IllegalArgumentException if these nodes cannot have such links; the message says why
      */
     Graph among(List<NodeId> nodes, long seed);
 
-    /** Returns the same links after the nodes got other ids. */
+    /** Returns a copy in which each node id is replaced by the result of {@code newId}. */
     default Topology renamed(UnaryOperator<NodeId> newId) {
         return this;
     }
@@ -64,7 +64,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
             return new Graph(size, ends);
         }
 
-        /** The largest factor up to the square root. */
+        /** Returns the largest factor up to the square root. */
         private static int shorterSide(int size) {
             int side = (int) StrictMath.sqrt(size);
             while (side > 1 && size % side != 0) {
@@ -113,7 +113,7 @@ public sealed interface Topology permits Topology.Complete, Topology.Torus, Topo
     /** A link, which goes both ways. */
     record Link(NodeId one, NodeId other) {}
 
-    /** These links. */
+    /** A topology with exactly the listed links. */
     record Links(List<Link> links) implements Topology {
         /** Makes a defensive copy. */
         public Links {

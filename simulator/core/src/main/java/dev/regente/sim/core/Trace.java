@@ -80,7 +80,7 @@ public final class Trace implements Checker {
         return otherwise;
     }
 
-    /** The type name, then the content unless it only repeats the name. */
+    /** Formats a message as its type name followed by its content, without repeating the name. */
     public static String content(String type, Object message) {
         String text = message.toString();
         if (text.startsWith(type)) {
@@ -134,7 +134,7 @@ public final class Trace implements Checker {
             lines.addLast(line);
         }
 
-        /** The kept lines, oldest first. */
+        /** Returns the kept lines, oldest first. */
         public List<String> lines() {
             return List.copyOf(lines);
         }

@@ -14,7 +14,10 @@ public final class Traffic {
 
     Traffic() {}
 
-    /** Returns zero counts of the same types. Messages that are under way still count in this object. */
+    /**
+     * Returns a new set of counters, all zero, for the same message types. Messages already in transit are still
+     * counted in the old one.
+     */
     Traffic restarted() {
         Traffic next = new Traffic();
         byType.keySet().forEach(next::count);
@@ -36,14 +39,14 @@ public final class Traffic {
         return count;
     }
 
-    /** The type of which most messages were handled; null without messages. */
+    /** Returns the counts of the message type with the most deliveries; null if there were no messages. */
     Count mostDelivered() {
         return byType.values().stream()
                 .max(Comparator.comparingLong(Count::delivered))
                 .orElse(null);
     }
 
-    /** By type name, sorted. */
+    /** Returns the counts for each message type, sorted by name. */
     public SortedMap<String, Count> byType() {
         return new TreeMap<>(byType);
     }
@@ -62,17 +65,17 @@ public final class Traffic {
             this.type = type;
         }
 
-        /** Messages given to the network, also for nodes that are down. */
+        /** Returns how many messages were sent, including those to nodes that are down. */
         public long sent() {
             return sent;
         }
 
-        /** Messages handled by a kernel. */
+        /** Returns how many messages a kernel handled. */
         public long delivered() {
             return delivered;
         }
 
-        /** Messages lost, cut off, or arrived where nothing ran. */
+        /** Returns how many messages were lost, hit a cut link, or arrived at a node that was down. */
         public long dropped() {
             return dropped;
         }

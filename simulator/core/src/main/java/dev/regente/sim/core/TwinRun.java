@@ -3,7 +3,10 @@ package dev.regente.sim.core;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs the same simulation twice, side by side, and reports the first event at which the two differ. */
+/**
+ * Checks that a simulation is deterministic: runs it twice, side by side, and reports the first event at which the two
+ * runs differ.
+ */
 public final class TwinRun {
     private TwinRun() {}
 
@@ -25,7 +28,7 @@ public final class TwinRun {
         }
     }
 
-    /** Compares two runs of the same set-up; empty if they are equal to the last bit. */
+    /** Compares two simulations created by {@code setUp}. Returns empty if they are identical. */
     public static Optional<Difference> compare(Supplier<Simulation> setUp, long untilNanos) {
         Optional<Difference> found = compare(setUp.get(), setUp.get(), untilNanos);
         if (found.isEmpty()) {
@@ -58,7 +61,7 @@ public final class TwinRun {
         }
     }
 
-    /** The last event as a line of trace, with the state after it. */
+    /** Returns the last event as a line of trace, with the state after it. */
     public static String last(Simulation simulation) {
         Occurrence last = simulation.last();
         String line = Trace.line(last);

@@ -3,9 +3,9 @@ package dev.regente.sim.core;
 import dev.regente.election.kernel.NodeId;
 
 /**
- * A property that was violated.
+ * One violation of a checked property in a simulated run.
  *
- * @param property its name, as in the documents
+ * @param property the name of the property, as in the documentation
  * @param atNanos virtual time
  * @param node where it was seen; null for no particular node
  * @param detail what was seen, in one line

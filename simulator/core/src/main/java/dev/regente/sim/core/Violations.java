@@ -28,8 +28,8 @@ final class Violations {
         }
     }
 
-    /** Whether there are enough violations to end the run. */
-    boolean endRun() {
+    /** Returns whether there are enough violations to end the run. */
+    boolean shouldEndRun() {
         return all.size() >= limit;
     }
 

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** Lists the events that wait to happen, and lets a person choose what happens to them. Slow. */
+/**
+ * Lists the scheduled events of a simulation, and lets the user of an interactive run execute, delay or drop them. The
+ * methods scan the whole queue, so they are too slow for automatic runs.
+ */
 final class WaitingEvents {
     private final Engine engine;
     private final EventQueue queue;
@@ -14,20 +17,20 @@ final class WaitingEvents {
         this.queue = engine.queue;
     }
 
-    /** The events that can happen, earliest first. */
+    /** Returns the events that can happen, earliest first. */
     List<Waiting> waiting() {
-        List<Pending> items = new ArrayList<>(queue.all());
+        List<QueuedEvent> items = new ArrayList<>(queue.all());
         items.removeIf(item -> !isWaiting(item));
-        items.sort(Comparator.comparingLong(Pending::dueTime).thenComparingLong(item -> item.sequence));
-        return items.stream().map(Pending::describe).toList();
+        items.sort(Comparator.comparingLong(QueuedEvent::dueTime).thenComparingLong(item -> item.sequence));
+        return items.stream().map(QueuedEvent::describe).toList();
     }
 
-    /** Whether an event is due by this moment. */
+    /** Returns whether an event is due by this moment. */
     boolean hasEventUntil(long nanos) {
-        return queue.any(nanos, item -> isWaiting(item) && item.dueTime() <= nanos);
+        return queue.anyMatch(nanos, item -> isWaiting(item) && item.dueTime() <= nanos);
     }
 
-    /** The events at paused processes, and the messages that a fault holds back. */
+    /** Returns the events at paused processes, and the messages that a fault holds back. */
     List<Waiting> stalled() {
         List<Waiting> all = new ArrayList<>();
         engine.nodes.all.forEach(node ->
@@ -36,25 +39,25 @@ final class WaitingEvents {
         return all;
     }
 
-    /** The message or ask with this id; null if there is none. */
+    /** Returns the message or request with this id; null if there is none. */
     Object content(long id) {
-        List<Pending> all = new ArrayList<>(queue.all());
+        List<QueuedEvent> all = new ArrayList<>(queue.all());
         all.removeIf(item -> !isWaiting(item));
         engine.nodes.all.forEach(node -> all.addAll(node.stalled));
         return all.stream()
                 .filter(item -> item.sequence == id)
                 .findFirst()
-                .map(Pending::content)
+                .map(QueuedEvent::content)
                 .orElseGet(() -> engine.links.heldContent(id));
     }
 
-    /** Lets an event happen now. Returns false if it does not wait or the run has been stopped. */
+    /** Executes an event now. Returns false if it is not scheduled or the run has been stopped. */
     boolean happen(long id) {
-        Pending item = engine.violations.endRun() ? null : queue.remove(id);
+        QueuedEvent item = engine.violations.shouldEndRun() ? null : queue.remove(id);
         if (item == null) {
             return false;
         }
-        if (item instanceof Pending.Timeout timeout) {
+        if (item instanceof QueuedEvent.Timeout timeout) {
             timeout.order = timeout.timer.order;
         }
         engine.now = item.kind.isTimed ? Math.max(engine.now, item.dueTime()) : engine.now;
@@ -64,7 +67,7 @@ final class WaitingEvents {
 
     /** Delays a message in transit. Returns false if there is no such message. */
     boolean delay(long id, long nanos) {
-        Pending message = removeMessage(id);
+        QueuedEvent message = removeMessage(id);
         if (message != null) {
             queue.add(message, message.time + nanos, message.sequence);
         }
@@ -73,7 +76,7 @@ final class WaitingEvents {
 
     /** Loses a message in transit. Returns false if there is no such message. */
     boolean lose(long id) {
-        Pending.Message message = removeMessage(id);
+        QueuedEvent.Message message = removeMessage(id);
         if (message != null) {
             message.lost = true;
             engine.receive(message);
@@ -81,28 +84,28 @@ final class WaitingEvents {
         return message != null;
     }
 
-    private Pending.Message removeMessage(long id) {
+    private QueuedEvent.Message removeMessage(long id) {
         boolean found = queue.all().stream()
-                .anyMatch(item -> item.sequence == id && item instanceof Pending.Message && !item.cancelled);
-        return found ? (Pending.Message) queue.remove(id) : null;
+                .anyMatch(item -> item.sequence == id && item instanceof QueuedEvent.Message && !item.cancelled);
+        return found ? (QueuedEvent.Message) queue.remove(id) : null;
     }
 
     /** Resumes a paused process. */
     void resume(SimNode node) {
         queue.all().stream()
-                .filter(item -> item.kind == Pending.Kind.RESUME && item.node == node && !item.isObsolete())
+                .filter(item -> item.kind == QueuedEvent.Kind.RESUME && item.node == node && !item.isObsolete())
                 .forEach(item -> queue.remove(item.sequence));
         engine.processes.resume(node);
     }
 
-    private static boolean isStalled(Pending item) {
-        // a timer that ran out during the pause stalls; one that was restarted or stopped before does not
-        return !item.cancelled && (!(item instanceof Pending.Timeout timeout) || timeout.isCurrent());
+    private static boolean isStalled(QueuedEvent item) {
+        // A timer that expired during the pause is listed, unless it has been restarted or stopped.
+        return !item.cancelled && (!(item instanceof QueuedEvent.Timeout timeout) || timeout.isCurrent());
     }
 
-    private static boolean isWaiting(Pending item) {
-        boolean stopped =
-                item instanceof Pending.Timeout timeout && (!timeout.timer.running || timeout.timer.queued != timeout);
+    private static boolean isWaiting(QueuedEvent item) {
+        boolean stopped = item instanceof QueuedEvent.Timeout timeout
+                && (!timeout.timer.running || timeout.timer.queued != timeout);
         return !item.isObsolete() && !stopped;
     }
 }

@@ -10,7 +10,10 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 import java.util.Optional;
 
-/** Every node sends heartbeats to the first node at a fixed rate; the first node never changes. */
+/**
+ * A minimal system without an election, for benchmarks of the simulator: every node sends heartbeats to the first node
+ * at a fixed rate.
+ */
 public final class HeartbeatSystem implements SystemUnderTest {
     @Override
     public String name() {

@@ -24,13 +24,14 @@ import java.util.TreeSet;
  *   <li>{@code one-leader-per-term} (S1): no term is held by two nodes, or by two processes of one node.
  *   <li>{@code tokens-only-grow}: each node's tokens grow strictly, also across its restarts; at level {@code leased}
  *       those of all nodes together, in the order of activation.
- *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the same
- *       time. A lead begins or is extended only by an event, so a check after each event finds every overlap.
+ *   <li>{@code one-leader-at-a-time} (S2, {@code leased} only): {@code isLeader()} is never true on two nodes at the
+ *       same time. Leadership begins or is extended only in an event, so a check after each event finds every overlap.
  *   <li>{@code paired-notices}: elected and revoked alternate, with the same token.
  *   <li>{@code ended-lead-stays-ended} (R8, the library's kernels only): a lease that has run out is not extended.
  *   <li>{@code acks-only-grow} (R3): no voter acknowledges a leader of a lower term after one of a higher term, also
  *       across its restarts.
- *   <li>{@code warned-before-loss} (R7): before a lead ends because the majority is lost, it was reported to be at risk.
+ *   <li>{@code warned-before-loss} (R7): a leader that steps down because it lost its majority has first reported that
+ *       its leadership is at risk.
  * </ul>
  */
 public final class ElectionChecks implements Checker {
@@ -43,7 +44,7 @@ public final class ElectionChecks implements Checker {
     private final Set<NodeId> warned = new TreeSet<>();
     private long newestOfAll;
 
-    /** Checks at level {@code leased} or {@code tokens}. */
+    /** Creates the checks for the safety level {@code leased}, or for {@code tokens} if the argument is false. */
     public ElectionChecks(boolean leased) {
         this.leased = leased;
     }
@@ -144,8 +145,8 @@ public final class ElectionChecks implements Checker {
     }
 
     /**
-     * Whether {@code isLeader()} of this node would return true now. A paused process counts too: its first call after
-     * the pause must not return true while another node leads.
+     * Returns whether {@code isLeader()} of this node would return true now. A paused process counts too: its first
+     * call after the pause must not return true while another node leads.
      */
     static boolean leads(NodeId node, World world) {
         if (!world.isUp(node)) {
@@ -154,7 +155,7 @@ public final class ElectionChecks implements Checker {
         return isLeader(world.kernel(node, ElectionProgram.PART), world.localNanos(node, world.now()));
     }
 
-    /** Whether this kernel leads at this moment of its clock. */
+    /** Returns whether this kernel leads at this moment of its clock. */
     public static boolean isLeader(Kernel<?> kernel, long localNanos) {
         return (kernel instanceof ElectionKernel election && election.isLeader(localNanos))
                 || (kernel instanceof LeaseKernel candidate && candidate.isLeader(localNanos));
@@ -165,7 +166,7 @@ public final class ElectionChecks implements Checker {
         return agreedLeader(world, world.nodes());
     }
 
-    /** The same for some of the nodes. */
+    /** Returns the agreed leader like {@link #agreedLeader(World)}, considering only these nodes. */
     public static NodeId agreedLeader(World world, List<NodeId> nodes) {
         NodeId agreed = null;
         for (NodeId node : nodes) {

@@ -7,11 +7,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The properties that the library claims at each level, with their assumptions; see {@code docs/concepts/guarantees.md}. */
+/**
+ * Lists the properties that the election library guarantees (claims) at each safety level, each with the assumptions
+ * that it needs; see {@code docs/concepts/guarantees.md}.
+ */
 public final class ElectionClaims {
     private ElectionClaims() {}
 
-    /** At level {@code classic}, an accurate oracle for nodes that are down replaces the assumptions about time. */
+    /**
+     * Adapts the claims of the level {@code classic} to an oracle as failure detector: its accuracy replaces the timing
+     * assumptions.
+     */
     static Map<String, Set<Assumption>> withOracle(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>(claims);
         known.put(
@@ -25,7 +31,10 @@ public final class ElectionClaims {
         return known;
     }
 
-    /** With a register: no other node remembers the terms that it has lost, and no node has a vote. */
+    /**
+     * Adapts the claims to an election through a lease store. The store must not lose its data, because no other node
+     * remembers its terms. Properties about voters do not apply.
+     */
     static Map<String, Set<Assumption>> withRegister(Map<String, Set<Assumption>> claims) {
         Map<String, Set<Assumption>> known = new TreeMap<>();
         claims.forEach((property, assumptions) -> {
@@ -67,7 +76,7 @@ public final class ElectionClaims {
             Set<Assumption> leased = EnumSet.of(
                     Assumption.HONEST_DISK, Assumption.MAJORITY_OF_DISKS, Assumption.ALL_RULES, Assumption.CLOCK_BOUND);
             claims.put("one-leader-at-a-time", leased);
-            // tokens grow in the order of activation only as long as leads do not overlap
+            // Tokens grow in the order of activation only as long as no two nodes lead at once.
             claims.put("tokens-only-grow", leased);
         }
         claims.put(

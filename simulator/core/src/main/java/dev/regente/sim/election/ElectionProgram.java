@@ -14,10 +14,10 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs one election kernel on each node.
+ * A simulated program in which each node runs the election library's kernel.
  *
  * @param settings the settings of each node
- * @param removed the rules that all nodes leave out; empty for the product
+ * @param removed the protocol rules that all nodes disable, to show what breaks; empty for the real protocol
  * @param nomination the algorithm that nominates candidates
  */
 public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<Rule> removed, Nomination nomination)
@@ -26,7 +26,7 @@ public record ElectionProgram(Function<NodeId, ElectionSettings> settings, Set<R
     /** The name of the election's kernel on each node. */
     public static final String PART = "election";
 
-    /** Returns this program with elections that ask the server before each leadership transfer. */
+    /** Returns a copy in which the election waits for the application's consent before each leadership transfer. */
     public ElectionProgram withDraining() {
         return new ElectionProgram(node -> settings.apply(node).withDraining(true), removed, nomination);
     }

@@ -19,9 +19,15 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** An election on every node, by the library or by a published algorithm. */
+/**
+ * The simulated system {@code election}: every node runs a leader election, either the library's own or a published
+ * algorithm.
+ */
 public final class ElectionSystem implements SystemUnderTest {
-    /** The algorithm in which the row of a database confirms the leader: Bully nominates, and the last node is the database. */
+    /**
+     * The name of the algorithm in which a database row confirms the leader. Bully nominates the candidate, and the
+     * last node simulates the database.
+     */
     static final String DATABASE = "database";
 
     private final Set<Rule> removed;
@@ -31,7 +37,10 @@ public final class ElectionSystem implements SystemUnderTest {
         this(Set.of());
     }
 
-    /** Creates a system without some rules: the violations then show what the rules are for. */
+    /**
+     * Creates a system with some protocol rules disabled, so that the resulting violations show why the rules are
+     * needed.
+     */
     public ElectionSystem(Set<Rule> removed) {
         this.removed = Set.copyOf(removed);
     }
@@ -60,7 +69,7 @@ public final class ElectionSystem implements SystemUnderTest {
                         && Set.of("bully", "ring").contains(cluster.algorithm()));
     }
 
-    /** Whether a register confirms the leader, and not a majority. */
+    /** Returns whether a lease store (the register) confirms the leader, instead of a majority. */
     static boolean hasRegister(Scenario.Cluster cluster) {
         return cluster.algorithm().equals(DATABASE);
     }
@@ -76,7 +85,7 @@ public final class ElectionSystem implements SystemUnderTest {
             throw new ScenarioException(
                     "this algorithm needs heartbeats, but cluster.heartbeat is off; set it, for example to 100ms");
         }
-        // the candidates of a register introduce themselves
+        // With a lease store, candidates discover each other, so each starts out knowing only itself.
         Roster members = hasRegister
                 ? new Roster(List.of(new Roster.Member(node, Roster.Role.VOTER, 0)))
                 : MemberOperator.settings(scenario, node);
@@ -86,7 +95,7 @@ public final class ElectionSystem implements SystemUnderTest {
                     case "manual" -> PreemptionPolicy.manual();
                     default -> PreemptionPolicy.sticky();
                 };
-        // the random baseline has no order of rank, and draws its own waits
+        // The random baseline does not rank nodes, and draws its own delays.
         boolean staggers = cluster.staggers() && !cluster.algorithm().equals(Nomination.RANDOM.word());
         try {
             return ElectionSettings.of(
@@ -107,7 +116,7 @@ public final class ElectionSystem implements SystemUnderTest {
         return 16 * scenario.cluster().timeoutNanos() + 2 * scenario.cluster().leaseNanos();
     }
 
-    /** Returns the rules of this type that the scenario leaves out. */
+    /** Returns the rules of this type that the scenario disables in {@code cluster.without}. */
     static <E extends Enum<E>> Set<E> removed(Scenario.Cluster cluster, Class<E> type) {
         Set<E> rules = EnumSet.noneOf(type);
         List<String> names = Stream.of(type.getEnumConstants())

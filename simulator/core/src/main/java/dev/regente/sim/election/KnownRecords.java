@@ -25,7 +25,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads the records of the built-in algorithms without reflection. */
+/**
+ * Lists the components of every record that the built-in algorithms use, so that runs can be hashed without reflection,
+ * which the browser build lacks.
+ */
 public final class KnownRecords implements RecordReader {
     // never iterated: its order is undefined
     private final Map<Class<?>, Function<Object, Object[]>> readers = new HashMap<>();
@@ -97,7 +100,8 @@ public final class KnownRecords implements RecordReader {
         add(ElectionMessage.Heir.class, r -> values(r.node(), r.boot(), r.term()));
         add(ElectionMessage.Resigned.class, r -> values(r.term(), r.heir()));
         add(ElectionMessage.Marked.class, r -> values(r.configuration(), r.body()));
-        // without the history and the known disk: they follow from earlier events, and runs of release 0.3 lack them
+        // The history and the known disk are not hashed: they follow from earlier events, and runs recorded by release
+        // 0.3 lack them.
         add(ElectionMessage.NewMembers.class, r -> values(r.members()));
         add(Configuration.class, r -> values(r.term(), r.version(), r.members()));
         add(Configuration.Id.class, r -> values(r.term(), r.version()));
@@ -156,7 +160,10 @@ public final class KnownRecords implements RecordReader {
         readers.put(type, record -> reader.apply(type.cast(record)));
     }
 
-    /** The fields of a record; those of a configuration without its history. */
+    /**
+     * Returns the fields of a record. The history of a configuration is omitted, so that runs of release 0.3 keep their
+     * fingerprints.
+     */
     private static Map<String, Value> withoutHistory(Value.Rec rec) {
         if (!rec.name().equals("configuration") || !rec.has("history")) {
             return rec.fields();

@@ -30,8 +30,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One run of the election library's kernels. With the workload {@code app: commands}, random nodes are asked, at its
- * rate, to hand over the lead, to step down for a while, or to go above a term.
+ * One simulated run of the election library's own kernels. With the workload {@code app: commands}, random nodes are
+ * asked at the workload's rate to transfer leadership, to step down for a while, or to raise their minimum term.
  */
 final class LibraryRun implements SystemRun {
     private static final long MILLI = 1_000_000;
@@ -46,7 +46,11 @@ final class LibraryRun implements SystemRun {
     private final MemberOperator operator;
     private boolean hasFixedMembers;
 
-    /** @param removed the rules of a majority that are left out, in addition to those of the scenario */
+    /**
+     * Sets up the run.
+     *
+     * @param removed the rules of the majority protocol to disable, in addition to those that the scenario disables
+     */
     LibraryRun(Scenario scenario, Set<Rule> removed) {
         this.scenario = scenario;
         this.cluster = scenario.cluster();
@@ -86,7 +90,10 @@ final class LibraryRun implements SystemRun {
                 Nomination.BULLY);
     }
 
-    /** Only the first process of a node knows the initial leader and the starters. */
+    /**
+     * Creates a kernel for the level {@code classic}. Only a node's first process knows the initial leader and the
+     * starters.
+     */
     private Kernel<ElectionMessage> classic(ElectionProgram elections, NodeId node, boolean first) {
         return elections
                 .nomination()
@@ -108,10 +115,10 @@ final class LibraryRun implements SystemRun {
             return List.of();
         }
         boolean leased = safety == SafetyLevel.LEASED;
-        Disturbances disturbances = new Disturbances();
+        DisturbanceTracker disturbances = new DisturbanceTracker();
         long bound = ElectionSystem.boundNanos(scenario);
         if (hasRegister) {
-            return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBound(disturbances, bound));
+            return List.of(disturbances, new ElectionChecks(leased), new LeaderWithinBoundCheck(disturbances, bound));
         }
         if (!hasFixedMembers) {
             return List.of(new ElectionChecks(leased), new SplitBrainCheck(bound));
@@ -120,12 +127,15 @@ final class LibraryRun implements SystemRun {
         return List.of(
                 disturbances,
                 new ElectionChecks(leased),
-                withFixedMembers(new LeaderWithinBound(disturbances, bound)),
-                withFixedMembers(new FollowedWithinBound(disturbances, bound)),
+                withFixedMembers(new LeaderWithinBoundCheck(disturbances, bound)),
+                withFixedMembers(new FollowedWithinBoundCheck(disturbances, bound)),
                 withFixedMembers(new StabilityChecks(disturbances, grace, bound, isTimely(), leased)));
     }
 
-    /** Checks only until the members change, which a person may do at any moment. */
+    /**
+     * Wraps a checker so that it stops at the first membership change, which the user of an interactive run can make at
+     * any time.
+     */
     private Checker withFixedMembers(Checker checker) {
         return (occurrence, world) -> {
             if (hasFixedMembers) {
@@ -134,7 +144,9 @@ final class LibraryRun implements SystemRun {
         };
     }
 
-    /** Whether messages arrive within the configured times, as the guarantee L1 assumes; up to 2 % may be late. */
+    /**
+     * Returns whether messages arrive within the configured times, as the guarantee L1 assumes; up to 2 % may be late.
+     */
     private boolean isTimely() {
         Conditions.Network network = scenario.network();
         return network.lossPpm() == 0
@@ -166,7 +178,7 @@ final class LibraryRun implements SystemRun {
 
     @Override
     public long agreedWithinNanos() {
-        // with a register, the links between the nodes do not matter: see LeaderWithinBound
+        // With a lease store, nodes need not reach each other, so LeaderWithinBoundCheck applies instead.
         return hasRegister || !hasFixedMembers ? 0 : ElectionSystem.boundNanos(scenario);
     }
 
@@ -239,7 +251,7 @@ final class LibraryRun implements SystemRun {
     @Override
     public void settle(Simulation simulation) {
         if (cluster.initialLeader() != null && safety != SafetyLevel.CLASSIC) {
-            new InitialLeader(cluster).settle(simulation);
+            new InitialLeaderSetup(cluster).settle(simulation);
         }
     }
 

@@ -21,53 +21,58 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 
 /**
- * Gives a running cluster the voters of {@link Fault.Members}, as the library's command does: it asks each leader again and again for the
- * next step. A new node observes first, the voters change one at a time, and a leader that leaves hands over.
+ * A simulated operator who carries out the membership changes of {@link Fault.Members}. Like the library's command, it
+ * repeatedly asks the current leader for the next step: a new node joins as an observer first, voters change one at a
+ * time, and a leader that is to leave transfers leadership.
  */
 public final class MemberOperator {
     private static final long PAUSE_NANOS = 5_000_000;
 
-    private final List<NodeId> founders;
+    private final List<NodeId> initialVoters;
     private final boolean inOneStep;
     private final BiPredicate<NodeId, Roster> mayChange;
     private Set<NodeId> wanted = Set.of();
-    private boolean isAsking;
-    /** The nodes that have been the only voter, or were meant to be, before the operator wanted other voters. */
+    private boolean isChanging;
+    /** The nodes that were the only voter, or were requested to be, before a later membership change. */
     private final Set<NodeId> onlyVoters = new TreeSet<>();
 
     /**
-     * Creates an operator who has not wanted anything yet.
+     * Creates an operator with no change in progress.
      *
-     * @param inOneStep whether all voters change at once, which the kernels refuse unless they lack the rule for it
-     * @param mayChange whether the application of this leader allows these members now
+     * @param inOneStep whether to change all voters at once, which kernels refuse unless the rule against it is
+     *     disabled
+     * @param mayChange tests whether the application on this leader currently allows these members
      */
     public MemberOperator(Scenario scenario, boolean inOneStep, BiPredicate<NodeId, Roster> mayChange) {
-        this.founders = scenario.firstVoters();
+        this.initialVoters = scenario.firstVoters();
         this.inOneStep = inOneStep;
         this.mayChange = mayChange;
     }
 
-    /** The members in the settings of a node. One that joins later knows the first voters and itself, and they do not know it. */
+    /**
+     * Returns the members with which a node is configured. A node that joins later knows the initial voters and itself,
+     * but they do not know it.
+     */
     public static Roster settings(Scenario scenario, NodeId node) {
         List<Roster.Member> members = new ArrayList<>();
-        List<NodeId> founders = scenario.firstVoters();
-        founders.forEach(id -> members.add(new Roster.Member(id, Roster.Role.VOTER, 0)));
-        if (!founders.contains(node)) {
+        List<NodeId> initialVoters = scenario.firstVoters();
+        initialVoters.forEach(id -> members.add(new Roster.Member(id, Roster.Role.VOTER, 0)));
+        if (!initialVoters.contains(node)) {
             members.add(new Roster.Member(node, Roster.Role.OBSERVER, 0));
         }
         return new Roster(members);
     }
 
-    /** The newest voters that a running node knows. */
+    /** Returns the newest voters that a running node knows. */
     public List<NodeId> voters(World world) {
         return newest(world)
                 .map(configuration -> List.copyOf(configuration.voters()))
-                .orElse(founders);
+                .orElse(initialVoters);
     }
 
-    /** The voters that the cluster is to have: those of the last wish if it is not fulfilled yet. */
+    /** Returns the target voters while a change is in progress, and otherwise the current voters. */
     public List<NodeId> wantedVoters(World world) {
-        return isAsking ? List.copyOf(wanted) : voters(world);
+        return isChanging ? List.copyOf(wanted) : voters(world);
     }
 
     private static Optional<Configuration> newest(World world) {
@@ -82,30 +87,33 @@ public final class MemberOperator {
         return world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
     }
 
-    /** Whether an old or empty disk of this node can be a majority by itself, although there may be other voters. */
+    /**
+     * Returns whether this node was once the only voter. With an old or empty disk, it could then form a majority alone
+     * although the cluster now has other voters.
+     */
     boolean wasOnlyVoter(NodeId node) {
         return onlyVoters.contains(node);
     }
 
-    /** Wants these voters from now on. */
+    /** Starts to change the voters to these, replacing any change in progress. */
     public void want(Simulation simulation, List<NodeId> voters) {
-        Collection<NodeId> before = wanted.isEmpty() ? founders : wanted;
+        Collection<NodeId> before = wanted.isEmpty() ? initialVoters : wanted;
         if (before.size() == 1) {
             onlyVoters.addAll(before);
         }
         wanted = new TreeSet<>(voters);
-        if (!isAsking) {
-            isAsking = true;
-            ask(simulation);
+        if (!isChanging) {
+            isChanging = true;
+            pollLeader(simulation);
         }
     }
 
-    private void ask(Simulation simulation) {
+    private void pollLeader(Simulation simulation) {
         for (NodeId node : simulation.nodes()) {
             if (simulation.isUp(node) && !simulation.isPaused(node)) {
                 ElectionKernel kernel = kernel(simulation, node);
                 if (kernel.token() > 0 && isDone(kernel)) {
-                    isAsking = false;
+                    isChanging = false;
                     return;
                 }
                 if (kernel.token() > 0) {
@@ -113,13 +121,13 @@ public final class MemberOperator {
                 }
             }
         }
-        simulation.at(simulation.now() + PAUSE_NANOS, this::ask);
+        simulation.at(simulation.now() + PAUSE_NANOS, this::pollLeader);
     }
 
     private boolean isDone(ElectionKernel leader) {
         Configuration present = leader.configuration();
         return present == null
-                ? wanted.size() == founders.size() && wanted.containsAll(founders)
+                ? wanted.size() == initialVoters.size() && wanted.containsAll(initialVoters)
                 : present.voters().equals(wanted) && leader.awaitedForChange().isEmpty();
     }
 
@@ -132,10 +140,10 @@ public final class MemberOperator {
         }
     }
 
-    /** Returns the members after the next step; null if the leader must hand over first. */
+    /** Returns the members after the next step; null if the leader must transfer leadership first. */
     private List<Member> nextMembers(Configuration present, NodeId leader) {
         if (present == null) {
-            return founders.stream()
+            return initialVoters.stream()
                     .map(id -> new Member(id, Roster.Role.VOTER, 0, "", 0))
                     .toList();
         }

@@ -22,13 +22,16 @@ import java.util.Locale;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The algorithms of the library that nominate a candidate. */
+/** The library's algorithms for nominating a leader candidate, as scenarios select them. */
 public enum Nomination {
     /** Nominates the highest node that answers. */
     BULLY,
     /** Nominates the best node that a lap of the ring finds; at level {@code classic} the list ring. */
     RING,
-    /** Nominates the node that draws the earliest slot; a baseline, not at level {@code classic}. */
+    /**
+     * Nominates the node that draws the shortest delay. It is a baseline for comparison, and not available at the level
+     * {@code classic}.
+     */
     RANDOM;
 
     /** Returns the factory of the nominator of a node. */

@@ -18,16 +18,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The register as a node: one row of a database. An answer shows the row only after it is durable. If a write fails, the register
- * answers nobody until it is restarted.
+ * A simulated lease store (the register): a node that holds one database row and changes it by compare-and-set. It
+ * answers a request only after the row is durable. After a failed write it answers no requests until it is restarted.
  */
 public final class RegisterNode implements Kernel<ElectionMessage> {
     private static final String STORE = "row";
 
     /**
-     * Replaces the row by one whose holder is unknown, as a store does that finds its record deleted.
+     * A request that simulates the deletion of the lease record. The row is replaced by one with an unknown holder, as
+     * a real store does when it finds its record missing.
      *
-     * @param identity not 0, and different at each deletion
+     * @param identity the identity of the new row; not 0, and different for each deletion
      */
     public record Delete(long identity) implements Ask {}
 
@@ -62,7 +63,7 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
         this.self = self;
     }
 
-    /** Whether a write has failed, so that it answers nobody. */
+    /** Returns whether a write has failed, after which the store answers no requests. */
     boolean hasFailed() {
         return hasFailed;
     }
@@ -115,7 +116,7 @@ public final class RegisterNode implements Kernel<ElectionMessage> {
         }
     }
 
-    /** The views of a run then show whom the register holds for the leader. */
+    /** Publishes which node the lease store records as leader, so that the viewer and the checkers can show it. */
     private void publishHolder(Host<ElectionMessage> host) {
         if (!Objects.equals(published, row.holder())) {
             published = row.holder();

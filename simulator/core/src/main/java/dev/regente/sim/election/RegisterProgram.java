@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Runs candidates, and the register that confirms them.
+ * A simulated program in which one node is the lease store (the register) and all others are candidates that compete
+ * for its lease.
  *
  * @param settings the settings of each candidate
- * @param register the node that is the register
- * @param removed the rules that all candidates leave out; empty for the product
+ * @param register the node that simulates the lease store
+ * @param removed the protocol rules that all candidates disable; empty for the real protocol
  * @param nomination the algorithm that nominates candidates
  */
 public record RegisterProgram(
@@ -32,7 +33,10 @@ public record RegisterProgram(
                                 new LeaseKernel(settings.apply(node), register, nomination.nominator(), removed)));
     }
 
-    /** A candidate keeps nothing: each process is a new one. */
+    /**
+     * Returns true only for the lease store. Candidates have no persistent state, so each process starts with a new
+     * identity.
+     */
     @Override
     public boolean keepsDisk(NodeId node) {
         return node.equals(register);

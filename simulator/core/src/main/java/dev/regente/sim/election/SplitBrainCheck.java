@@ -9,8 +9,9 @@ import dev.regente.sim.core.World;
 import java.util.List;
 
 /**
- * Checks {@code one-leader-once-connected} (R15): two leaders, of which one counts the other as a member, are not connected for long.
- * Unlike the other checks it is also claimed when an old or empty disk has been a majority by itself.
+ * Checks the property {@code one-leader-once-connected} (rule R15): if two leaders can reach each other, and one has
+ * the other in its membership, one of them must stop leading within the time bound. Unlike the other properties, it is
+ * guaranteed even after a node with an old or empty disk has formed a majority alone.
  */
 final class SplitBrainCheck implements Checker {
     private final long boundNanos;

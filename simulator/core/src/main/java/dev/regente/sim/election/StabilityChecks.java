@@ -22,36 +22,39 @@ import java.util.TreeMap;
  * Checks that the election is stable while nothing disturbs it.
  *
  * <ul>
- *   <li>{@code no-votes-when-cut-off} (R9): a node that for some time has had no working links in both directions with a
- *       majority requests no votes, so that it raises no term. One request is allowed for each lead that is handed to it
- *       (R8): the hand-off replaces the pre-check, and the leader cannot know the links of the other node.
- *   <li>{@code terms-bounded} (in a timely network, as the next ones): the highest term grows with disturbances, not with
- *       time.
- *   <li>{@code leader-changes-bounded}: so does the number of changes of the leader.
- *   <li>{@code undisturbed-lead} (level {@code leased}): after the bound without disturbances, a lead ends only by hand-off
- *       to a principal that returned.
+ *   <li>{@code no-votes-when-cut-off} (R9): a node that for some time has had no working links in both directions with
+ *       a majority requests no votes, so that it raises no term. One request is allowed for each leadership transfer to
+ *       the node (R8), because a transfer skips the pre-vote and the old leader cannot know the links of its successor.
+ *   <li>{@code terms-bounded} (like the following properties, only if messages arrive in time): the highest term grows
+ *       with the number of disturbances, not with time.
+ *   <li>{@code leader-changes-bounded}: the same holds for the number of leader changes.
+ *   <li>{@code undisturbed-lead} (level {@code leased}): after the bound without disturbances, leadership ends only by
+ *       a transfer to a preferred leader that has returned.
  * </ul>
  */
 public final class StabilityChecks implements Checker {
-    /** Limits of terms and leader changes: those without any disturbance, and how many more for each disturbance. */
+    /** The allowed numbers of terms and leader changes: a base amount, plus an amount for each disturbance. */
     static final long TERMS_AT_REST = 12;
 
     static final long TERMS_PER_DISTURBANCE = 8;
     static final long CHANGES_AT_REST = 3;
     static final long CHANGES_PER_DISTURBANCE = 2;
 
-    private final Disturbances disturbances;
+    private final DisturbanceTracker disturbances;
     private final long graceNanos;
     private final long boundNanos;
     private final boolean timely;
     private final boolean leased;
 
-    /** For each node, when each other node could last answer it: MAX_VALUE while it can. */
+    /**
+     * For each node, the last time at which each other node could answer it; {@code Long.MAX_VALUE} while the other
+     * node still can.
+     */
     private final Map<NodeId, Map<NodeId, Long>> answeredNanos = new TreeMap<>();
 
     private final Map<NodeId, Long> votedTerm = new TreeMap<>();
 
-    /** Nodes that were handed the lead and have not requested votes since. */
+    /** The nodes that received a leadership transfer and have not requested votes since. */
     private final Set<NodeId> invited = new HashSet<>(); // never iterated: its order is undefined
 
     private long highestTerm;
@@ -66,7 +69,7 @@ public final class StabilityChecks implements Checker {
      * @param timely whether messages arrive within the configured times; if not, elections may fail for no reason, and
      *     only {@code no-votes-when-cut-off} is checked
      */
-    StabilityChecks(Disturbances disturbances, long graceNanos, long boundNanos, boolean timely, boolean leased) {
+    StabilityChecks(DisturbanceTracker disturbances, long graceNanos, long boundNanos, boolean timely, boolean leased) {
         this.disturbances = disturbances;
         this.graceNanos = graceNanos;
         this.boundNanos = boundNanos;
@@ -74,7 +77,7 @@ public final class StabilityChecks implements Checker {
         this.leased = leased;
     }
 
-    /** Returns the highest term that a node promised. */
+    /** Returns the highest term in which any node has voted. */
     long highestTerm() {
         return highestTerm;
     }
@@ -132,7 +135,8 @@ public final class StabilityChecks implements Checker {
     }
 
     /**
-     * Called when the world changes, because links change only then.
+     * Updates which nodes can answer each other. Called after each fault, repair and restart, because links change only
+     * then.
      *
      * @param changed the nodes whose links may have changed
      */
@@ -149,7 +153,10 @@ public final class StabilityChecks implements Checker {
         }
     }
 
-    /** Counts the nodes reachable in the grace time, not at one moment: one link may break just as another heals. */
+    /**
+     * Reports a vote request from a node that is cut off from a majority. It counts all nodes that were reachable at
+     * some time in the grace period, because one link may break just as another heals.
+     */
     private void checkVoteRequest(NodeId node, long term, World world) {
         Long before = votedTerm.put(node, term);
         if (before != null && before == term) {

@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * An interactive run: a person chooses what happens next. It can return to any earlier event and continue differently
- * from there; for that it is repeated, which gives the same events again. Single-threaded.
+ * An interactive simulation in which the user chooses what happens next. The user can go back to any earlier event and
+ * continue differently; this replays the run from the start, which is exact because the simulation is deterministic.
+ * Single-threaded.
  */
 public final class LiveRun {
-    /** The most events of an interactive run, which a person reads; {@code sim run} is for longer ones. */
+    /** The maximum number of events in an interactive run. Longer runs belong in {@code sim run}. */
     private static final long MAX_EVENTS = 20_000;
 
     private static final long MAX_BRIEF_EVENTS = 200_000;
@@ -31,10 +32,13 @@ public final class LiveRun {
     private final boolean brief;
     private final long maxEvents;
     private final Deque<Point> undoStack = new ArrayDeque<>();
-    /** The run. */
-    private Course course;
-    /** The same run at an earlier event, from where it can return to the past without beginning anew; null for none. */
-    private Course behind;
+    /** The current execution. */
+    private Execution execution;
+    /**
+     * A second execution that is kept at an earlier event, so that going back need not replay from the start; null if
+     * there is none.
+     */
+    private Execution trailingExecution;
 
     private int restarts;
     private ScenarioRun.Outcome outcome;
@@ -42,8 +46,8 @@ public final class LiveRun {
     /** A point in the run: the number of events, and the moves so far. */
     private record Point(long events, List<Move> moves) {}
 
-    /** A simulation of the run, with its trace. */
-    private final class Course {
+    /** One execution of the scenario, with its trace and the user's moves. */
+    private final class Execution {
         final ScenarioRun.Begun begun = runs.begin(choices.get(), !brief);
         final Simulation simulation = begun.simulation();
         final StringBuilder lines = new StringBuilder();
@@ -51,7 +55,7 @@ public final class LiveRun {
         /** The moves so far. */
         final List<Move> moves = new ArrayList<>();
 
-        Course() {
+        Execution() {
             simulation.watch(brief ? trace.withoutStates() : trace);
         }
 
@@ -59,8 +63,11 @@ public final class LiveRun {
             return simulation.events() < maxEvents && simulation.step(scenario.untilNanos());
         }
 
-        /** Whether this has not gone beyond a point, and has only moves that lead there. */
-        boolean leadsTo(Point point) {
+        /**
+         * Returns whether this execution can still reach the point: it has not passed the point, and its moves are a
+         * prefix of the point's moves.
+         */
+        boolean canReach(Point point) {
             int made = moves.size();
             List<Move> others = point.moves();
             return simulation.events() <= point.events()
@@ -128,13 +135,13 @@ public final class LiveRun {
                 () -> Choices.prefix(file.choices(), file.choices().size(), scenario.seed()),
                 file.moves(),
                 brief);
-        run.course.advance(run.maxEvents);
+        run.execution.advance(run.maxEvents);
         return run;
     }
 
     private boolean step() {
         outcome = null;
-        return course.step();
+        return execution.step();
     }
 
     private void saveUndoPoint() {
@@ -144,22 +151,23 @@ public final class LiveRun {
     private void returnTo(Point point) {
         outcome = null;
         restarts++;
-        course = behind != null && behind.leadsTo(point) ? behind : new Course();
-        behind = null;
-        course.goTo(point);
+        execution =
+                trailingExecution != null && trailingExecution.canReach(point) ? trailingExecution : new Execution();
+        trailingExecution = null;
+        execution.goTo(point);
     }
 
     /**
-     * Prepares a quick return to the moment after this event: simulates the run a second time up to there, by at most
-     * {@code most} events. Does not change the run.
+     * Prepares for going back to this event quickly, by advancing a second execution towards it by at most {@code most}
+     * events. Does not change the current execution.
      */
     public void prepareReturn(long event, long most) {
         Point point = pointAfter(event);
-        if (behind == null || !behind.leadsTo(point)) {
-            behind = new Course();
+        if (trailingExecution == null || !trailingExecution.canReach(point)) {
+            trailingExecution = new Execution();
         }
-        long events = Math.min(point.events(), behind.simulation.events() + most);
-        behind.goTo(pointAfter(events - 1));
+        long events = Math.min(point.events(), trailingExecution.simulation.events() + most);
+        trailingExecution.goTo(pointAfter(events - 1));
     }
 
     private Point pointAfter(long event) {
@@ -172,21 +180,21 @@ public final class LiveRun {
     public void next(long events) {
         saveUndoPoint();
         outcome = null;
-        course.advance(simulation().events() + events);
+        execution.advance(simulation().events() + events);
     }
 
     /** Continues automatically for this time, and at least to the next event. */
     public void pass(long nanos) {
         saveUndoPoint();
         long until = simulation().now() + nanos;
-        // the clock advances only with events: without one, the next call would begin at the same moment
+        // Always handle one event: the clock advances only with events, so the next call would otherwise be stuck.
         boolean goesOn = step();
         while (goesOn && simulation().hasEventUntil(until)) {
             goesOn = step();
         }
     }
 
-    /** Whether the run has ended, or reached its limit. */
+    /** Returns whether the run has ended, or reached its limit. */
     public boolean isOver() {
         return simulation().events() >= maxEvents || !simulation().hasEventUntil(scenario.untilNanos());
     }
@@ -197,7 +205,7 @@ public final class LiveRun {
             throw new IllegalArgumentException("this interactive run has reached its limit of " + maxEvents
                     + " events: undo a step, or save the run");
         }
-        if (action.isOfEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
+        if (action.targetsEvent() && simulation().waitingList().stream().noneMatch(each -> each.id() == what)) {
             throw new IllegalArgumentException("this event is no longer waiting; choose another");
         }
         if ((action == Move.Action.JOIN || action == Move.Action.LEAVE) && !changesMembers()) {
@@ -206,15 +214,15 @@ public final class LiveRun {
         Move move = new Move(simulation().events(), action, what, other);
         saveUndoPoint();
         outcome = null;
-        course.apply(move);
+        execution.apply(move);
     }
 
-    /** The number of steps and moves that can be undone. */
+    /** Returns the number of steps and moves that can be undone. */
     int steps() {
         return undoStack.size();
     }
 
-    /** Merges all steps after the first {@code steps}, so that they are undone together. */
+    /** Merges all undo steps after the first {@code steps} into one, so that they are undone together. */
     void mergeSteps(int steps) {
         while (undoStack.size() > steps + 1) {
             undoStack.pop();
@@ -247,8 +255,8 @@ public final class LiveRun {
     }
 
     /**
-     * The result of the run; null if it has not ended, or continues beyond the limit of this class. For a large cluster
-     * with a brief trace, only the {@link #recording} has a fingerprint.
+     * Returns the result of the run; null if the run has not ended, or was cut off by the event limit. For a large
+     * cluster with a brief trace, only the {@link #recording} has a fingerprint.
      */
     public ScenarioRun.Outcome outcome() {
         if (firstViolation() == null && (!isOver() || simulation().events() >= maxEvents)) {
@@ -262,57 +270,65 @@ public final class LiveRun {
         return outcome;
     }
 
-    /** The run at its present moment, to look at. Another one after {@link #undo} and {@link #branch}. */
+    /**
+     * Returns the simulation in its current state, for inspection only. {@link #undo} and {@link #branch} replace it
+     * with another object.
+     */
     public Simulation simulation() {
-        return course.simulation;
+        return execution.simulation;
     }
 
-    /** Whether nodes can join and leave the voters. */
+    /** Returns whether nodes can join and leave the voters. */
     public boolean changesMembers() {
-        return course.begun.system().changesMembers();
+        return execution.begun.system().changesMembers();
     }
 
-    /** The scenario of the run. */
+    /** Returns the scenario of the run. */
     public Scenario scenario() {
         return scenario;
     }
 
-    /** The trace so far. */
+    /** Returns the trace so far. */
     public String trace() {
-        return course.lines + endLine();
+        return execution.lines + endLine();
     }
 
-    /** The lines of the events so far; lines are only added until the run restarts. */
+    /** Returns the lines of the events so far; lines are only added until the run restarts. */
     StringBuilder lines() {
-        return course.lines;
+        return execution.lines;
     }
 
-    /** Counts how often the run returned to an earlier moment; its lines may be others since. */
+    /**
+     * Returns how often the run went back to an earlier event. After that, trace lines already sent may be out of date.
+     */
     int restarts() {
         return restarts;
     }
 
-    /** The last line of the trace in the present state, after the violations that are found only at the end. */
+    /**
+     * Returns the closing line of the trace for the current state, preceded by any violations that are found only at
+     * the end of the run.
+     */
     String endLine() {
         ScenarioRun.Outcome end = outcome();
         if (end == null) {
             return "{\"end\":" + simulation().now() + ",\"events\":"
                     + simulation().events() + "}\n";
         }
-        StringBuilder lines = course.lines;
+        StringBuilder lines = execution.lines;
         int length = lines.length();
-        course.trace.end(end);
+        execution.trace.end(end);
         String last = lines.substring(length);
         lines.setLength(length);
         return last;
     }
 
-    /** The moves so far. */
+    /** Returns the moves so far. */
     public List<Move> moves() {
-        return List.copyOf(course.moves);
+        return List.copyOf(execution.moves);
     }
 
-    /** The violation that stopped the run; null if there is none. */
+    /** Returns the violation that stopped the run; null if there is none. */
     public String firstViolation() {
         List<Violation> violations = simulation().violations();
         return violations.isEmpty() ? null : violations.get(0).toString();

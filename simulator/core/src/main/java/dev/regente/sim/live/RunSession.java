@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Controls an interactive run from a web page, with JSON texts: over HTTP ({@code sim serve}) and inside the browser.
- * Single-threaded.
+ * The JSON interface through which a web page controls a {@link LiveRun}, both over HTTP ({@code sim serve}) and inside
+ * the browser. Single-threaded.
  *
  * <p>{@link #open} begins a run, {@link #act} changes it. Both return the state of the run. An impossible request
  * causes an {@link IllegalArgumentException} or {@link ScenarioException} with the reason, and changes nothing.
@@ -34,9 +34,14 @@ public final class RunSession {
 
     private final RunStore store;
     private LiveRun run;
-    /** The version of the run's state: ids of waiting events are valid only in the state in which the page saw them. */
+    /**
+     * Incremented with every change. The ids of waiting events are valid only for the version in which the page saw
+     * them.
+     */
     private long version;
-    /** The length of the trace that the page has in this version, and how much of it are lines of events. */
+    /**
+     * The length of the trace sent to the page so far. {@code sentLinesLength} is that length without the closing line.
+     */
     private int sentLength;
 
     private int sentLinesLength;
@@ -56,9 +61,9 @@ public final class RunSession {
     }
 
     /**
-     * Controls this run.
+     * Creates a session for this run.
      *
-     * @param run null for none: then {@link #open} must be called first
+     * @param run null for none; {@link #open} must then be called first
      */
     public RunSession(LiveRun run, RunStore store) {
         this.run = run;
@@ -66,9 +71,14 @@ public final class RunSession {
     }
 
     /**
-     * Begins another run. {@code yaml}: the scenario; {@code seed}: replaces its seed; {@code choices}: moves as texts;
-     * {@code at}: the moment to run to, in nanoseconds. Or {@code run}: the text of a recorded run. {@code brief}:
-     * leaves the states of the kernels out of the trace.
+     * Opens a new run and returns its state. The request has these fields:
+     *
+     * <ul>
+     *   <li>{@code yaml}: the scenario, optionally with {@code seed} to replace its seed, {@code choices} with the
+     *       user's moves as texts, and {@code at} with the time to run to, in nanoseconds
+     *   <li>{@code run}: the text of a recorded run, instead of a scenario
+     *   <li>{@code brief}: whether to leave the kernels' states out of the trace
+     * </ul>
      */
     public String open(String json) {
         YamlTree ask = request(json);
@@ -104,11 +114,19 @@ public final class RunSession {
     }
 
     /**
-     * Performs an action: {@code do}, {@code what} and {@code other}; or a list of them in {@code all}, which is undone
-     * as one. With {@code version}, only if the run is still in that state. {@code have} is the length of the trace
-     * that the page has; the answer's {@code trace} replaces everything after its first {@code from} characters. With
-     * {@code waiting: false} the answer does not list the waiting events, which takes long in a large cluster. The action {@code prepare} changes nothing: after it, a {@code branch} to about this
-     * event is quick. The action {@code exercise} does not concern the run: see {@link Exercise#answer}.
+     * Performs an action and returns the new state. The request has these fields:
+     *
+     * <ul>
+     *   <li>{@code do}, {@code what}, {@code other}: the action and its arguments
+     *   <li>{@code all}: a list of actions instead, which are undone as one step
+     *   <li>{@code version}: if present, the action is applied only if the run still has this version
+     *   <li>{@code have}: the length of the trace that the page has. The answer's {@code trace} replaces everything
+     *       after the first {@code from} characters
+     *   <li>{@code waiting}: false to omit the list of waiting events, which is slow in a large cluster
+     * </ul>
+     *
+     * <p>The action {@code prepare} changes nothing, but makes a later {@code branch} near that event fast. The action
+     * {@code exercise} does not use the open run; see {@link Exercise#answer}.
      */
     public String act(String json) {
         YamlTree ask = request(json);
@@ -172,12 +190,12 @@ public final class RunSession {
                         .filter(each -> each.toString().equals(action))
                         .findFirst()
                         .orElseThrow(() -> new IllegalArgumentException("unknown action \"" + action + "\""));
-                run.move(move, move.isOfEvent() ? what : node(what), other(move, what, ask));
+                run.move(move, move.targetsEvent() ? what : node(what), other(move, what, ask));
             }
         }
     }
 
-    /** The second number of a move: a duration, or the other end of a link. */
+    /** Reads the second argument of a move: a duration, or the node at the other end of a link. */
     private long other(Move.Action move, long what, YamlTree ask) {
         return switch (move) {
             case DELAY, PAUSE -> clamp(1, ask.get("other", PAUSE_MILLIS, Long::valueOf), HOUR_MILLIS) * MILLI;
@@ -204,7 +222,10 @@ public final class RunSession {
         return number;
     }
 
-    /** Describes a scenario in YAML: its {@code name} and its canonical {@code yaml}; or the {@code problem}. */
+    /**
+     * Validates a scenario. Returns JSON with its {@code name} and its canonical {@code yaml}, or with the error
+     * message in {@code problem}.
+     */
     public static String describe(String yaml) {
         JsonLine answer = new JsonLine();
         try {
@@ -221,12 +242,12 @@ public final class RunSession {
         return YamlTree.parse("the request", json); // all JSON is YAML
     }
 
-    /** The state of the run, for a page that has the first {@code have} characters of its trace. */
+    /** Returns the state of the run, for a page that has the first {@code have} characters of its trace. */
     public String state(int have) {
         return fields(have, true).toString();
     }
 
-    /** The run that this session controls. */
+    /** Returns the run that this session controls. */
     public LiveRun run() {
         return run;
     }
@@ -274,7 +295,7 @@ public final class RunSession {
                 .with("paused", run.simulation().isPaused(node));
     }
 
-    /** The links that lose messages; {@code oneWay} if only those from {@code a} to {@code b} are lost. */
+    /** Returns the links that lose messages; {@code oneWay} if only those from {@code a} to {@code b} are lost. */
     private List<JsonLine> cuts() {
         List<JsonLine> cuts = new ArrayList<>();
         List<NodeId> nodes = run.simulation().nodes();

@@ -15,25 +15,28 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 
-/** Records which {@link Assumption} is broken, and why it first was. */
+/**
+ * Tracks which of an algorithm's {@link Assumption assumptions} a run has broken, such as "no message is lost", and the
+ * first reason for each.
+ */
 public final class Assumptions implements Checker {
     private final Map<Assumption, String> broken = new EnumMap<>(Assumption.class);
     private final boolean detectorMayErr;
 
-    /** Notes the assumptions that the scenario's conditions break from the start. */
+    /** Creates a tracker, and marks the assumptions that the scenario's settings break from the start. */
     public Assumptions(Scenario scenario) {
         Detector detector = scenario.cluster().detector();
         detectorMayErr = !detector.oracle() || detector.kind() == Detector.Kind.EVENTUALLY_PERFECT;
         Conditions.Network network = scenario.network();
         long quarter = scenario.cluster().timeoutNanos() / 4;
         if (longest(network, Latency::longestNanos) > quarter) {
-            note(Assumption.SYNCHRONY, "messages may take longer than a quarter of the timeout");
+            markBroken(Assumption.SYNCHRONY, "messages may take longer than a quarter of the timeout");
         }
         long roundTrip = 2 * longest(network, Latency::p99Nanos);
         if (scenario.cluster().algorithm().equals("database")) {
             if (roundTrip + scenario.storage().sync().p99Nanos()
                     > scenario.cluster().leaseNanos() / 4) {
-                note(
+                markBroken(
                         Assumption.ANSWERS_IN_TIME,
                         "the database may need more than a quarter of the lease for an answer");
             }
@@ -41,13 +44,13 @@ public final class Assumptions implements Checker {
             checkMajorityTimes(scenario, scenario.cluster().heartbeatNanos() + roundTrip);
         }
         if (network.reorder() && !network.latencies().stream().allMatch(Latency::isConstant)) {
-            note(Assumption.FIFO, "messages may arrive out of order");
+            markBroken(Assumption.FIFO, "messages may arrive out of order");
         }
         if (scenario.storage().tornWrites() && scenario.storage().inPlace()) {
-            note(Assumption.HONEST_DISK, "a torn in-place write can destroy data that was already on disk");
+            markBroken(Assumption.HONEST_DISK, "a torn in-place write can destroy data that was already on disk");
         }
         if (!scenario.cluster().without().isEmpty()) {
-            note(
+            markBroken(
                     Assumption.ALL_RULES,
                     "the cluster runs without "
                             + String.join(", ", scenario.cluster().without()));
@@ -57,26 +60,29 @@ public final class Assumptions implements Checker {
                 && scenario.cluster().ids().stream()
                         .anyMatch(id -> id.compareTo(initial) > 0
                                 && !scenario.cluster().down().contains(id))) {
-            note(Assumption.NO_RESTART, "nodes with higher ids than initial-leader are up, which amounts to a restart");
+            markBroken(
+                    Assumption.NO_RESTART,
+                    "nodes with higher ids than initial-leader are up, which amounts to a restart");
         }
         if (scenario.cluster().starters().all()
                 || scenario.cluster().starters().ids().size() > 1) {
-            note(Assumption.ONE_STARTER, "several nodes start an election");
+            markBroken(Assumption.ONE_STARTER, "several nodes start an election");
         }
     }
 
-    /** The conditions of L1 for an election by majority. */
+    /** Checks the timing assumptions that the liveness guarantee L1 makes for an election by majority. */
     private void checkMajorityTimes(Scenario scenario, long answeredNanos) {
         Scenario.Cluster cluster = scenario.cluster();
         if (answeredNanos > cluster.timeoutNanos()) {
-            note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
+            markBroken(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the timeout");
         }
         long lease = cluster.safety().equals("leased") ? scenario.times().ownLeaseNanos() : Long.MAX_VALUE;
         if (answeredNanos >= lease) {
-            note(Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the leader's lease");
+            markBroken(
+                    Assumption.ANSWERS_IN_TIME, "a heartbeat and its answer may take longer than the leader's lease");
         }
         if (scenario.storage().sync().p99Nanos() >= Math.min(cluster.timeoutNanos(), lease) / 2) {
-            note(Assumption.ANSWERS_IN_TIME, "a disk write may take longer than half the timeout or lease");
+            markBroken(Assumption.ANSWERS_IN_TIME, "a disk write may take longer than half the timeout or lease");
         }
     }
 
@@ -87,21 +93,22 @@ public final class Assumptions implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         switch (o.kind()) {
-            case CRASHED -> note(Assumption.NO_CRASH, o, " crashed");
+            case CRASHED -> markBroken(Assumption.NO_CRASH, o, " crashed");
             case STARTED -> {
                 if (o.atNanos() > 0) {
-                    note(Assumption.NO_RESTART, o, " started");
+                    markBroken(Assumption.NO_RESTART, o, " started");
                 }
             }
             case LINK_DOWN -> {
                 if (detectorMayErr && o.event() instanceof Event.LinkDown<?> down && world.isUp(down.peer())) {
-                    note(Assumption.ACCURATE_DETECTOR, o, " suspects " + down.peer() + ", which is still running");
+                    markBroken(
+                            Assumption.ACCURATE_DETECTOR, o, " suspects " + down.peer() + ", which is still running");
                 }
             }
-            case PAUSED -> note(Assumption.SYNCHRONY, o, " was paused");
+            case PAUSED -> markBroken(Assumption.SYNCHRONY, o, " was paused");
             case DROPPED -> {
                 if (world.isUp(o.node())) {
-                    note(Assumption.NO_LOSS, o, " was cut off from " + o.from());
+                    markBroken(Assumption.NO_LOSS, o, " was cut off from " + o.from());
                 }
             }
             default -> {}
@@ -109,32 +116,32 @@ public final class Assumptions implements Checker {
         for (int i = 0; i < o.sent().size(); i++) {
             Occurrence.Sent sent = o.sent().get(i);
             switch (sent.fate()) {
-                case LOST, CUT -> note(Assumption.NO_LOSS, o, sent, " was lost");
-                case CORRUPTED -> note(Assumption.NO_LOSS, o, sent, " was damaged");
-                case DOUBLED -> note(Assumption.NO_DUPLICATES, o, sent, " was duplicated");
+                case LOST, CUT -> markBroken(Assumption.NO_LOSS, o, sent, " was lost");
+                case CORRUPTED -> markBroken(Assumption.NO_LOSS, o, sent, " was damaged");
+                case DOUBLED -> markBroken(Assumption.NO_DUPLICATES, o, sent, " was duplicated");
                 case STRAGGLES, DELAYED, HELD -> {
-                    note(Assumption.SYNCHRONY, o, sent, " was late");
-                    note(Assumption.FIFO, o, sent, " was late");
+                    markBroken(Assumption.SYNCHRONY, o, sent, " was late");
+                    markBroken(Assumption.FIFO, o, sent, " was late");
                 }
                 case ON_ITS_WAY -> {}
             }
         }
     }
 
-    private void note(Assumption assumption, Occurrence o, String what) {
+    private void markBroken(Assumption assumption, Occurrence o, String what) {
         if (!broken.containsKey(assumption)) {
-            note(assumption, o.node() + what);
+            markBroken(assumption, o.node() + what);
         }
     }
 
-    private void note(Assumption assumption, Occurrence o, Occurrence.Sent sent, String what) {
+    private void markBroken(Assumption assumption, Occurrence o, Occurrence.Sent sent, String what) {
         if (!broken.containsKey(assumption)) {
-            note(assumption, sent.type() + " from " + o.node() + " to " + sent.to() + what);
+            markBroken(assumption, sent.type() + " from " + o.node() + " to " + sent.to() + what);
         }
     }
 
-    /** Notes a broken assumption, unless it was broken before. */
-    public void note(Assumption assumption, String why) {
+    /** Marks an assumption as broken. Only the first reason is kept. */
+    public void markBroken(Assumption assumption, String why) {
         broken.putIfAbsent(assumption, why);
     }
 

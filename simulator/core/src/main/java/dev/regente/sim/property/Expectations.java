@@ -15,7 +15,7 @@ import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
-/** Checks the expectations of a scenario: after every event, and at the moments that it names. */
+/** Checks the {@code expect} section of a scenario, after every event and at the times that it names. */
 public final class Expectations implements Checker {
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -37,15 +37,20 @@ public final class Expectations implements Checker {
 
         abstract void check(World world);
 
-        /** A process has started. Nodes that restart together do so one after the other, so this moment is not over yet. */
+        /**
+         * Called when a process has started. Nodes that restart at the same instant start one after the other, so an
+         * agreement seen earlier in this instant may have been premature.
+         */
         void processStarted(long nanos) {}
 
-        /** The result if nothing more happens. */
+        /** Returns whether the expectation is met if the run ends now. */
         boolean resultAtEnd(World world) {
             return false;
         }
 
-        /** Whether a longer run could meet it, if it is neither decided nor met now. */
+        /**
+         * Returns whether a longer run could still meet this expectation, given that it is undecided and not met now.
+         */
         boolean canStillBeMet() {
             return true;
         }
@@ -91,7 +96,7 @@ public final class Expectations implements Checker {
         watched.add(each);
     }
 
-    /** The names of the properties that must always hold. */
+    /** Returns the names of the properties that must always hold. */
     public Set<String> always() {
         return names;
     }
@@ -118,8 +123,8 @@ public final class Expectations implements Checker {
     }
 
     /**
-     * The results; an undecided expectation is judged as if nothing more happened. If a violation has ended the run,
-     * expectations that a longer run could have met are left out.
+     * Returns the results; an undecided expectation is judged as if nothing more happened. If a violation has ended the
+     * run, expectations that a longer run could have met are left out.
      */
     public List<Result> results(Simulation simulation) {
         boolean endedEarly = !simulation.violations().isEmpty() && simulation.now() < untilNanos;

@@ -16,11 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Knows which nodes lead and which leader each node follows, from the notices of the part {@code election}. It reads no
- * kernel, so it works with every algorithm. Must be called before all other checkers.
+ * Tracks which nodes consider themselves leader, and which leader each node follows. It uses only the notices that the
+ * {@code election} kernels publish, so it works with every algorithm. It must observe each event before all other
+ * checkers.
  */
 public final class LeaderView implements Checker {
-    /** The name of the part that elects. */
+    /** The name of the kernel that runs the election on each node. */
     public static final String PART = "election";
 
     private static final long NO_END = Long.MAX_VALUE;
@@ -38,7 +39,7 @@ public final class LeaderView implements Checker {
     private final Map<NodeId, PublishedView> views = new HashMap<>(); // never iterated: its order is undefined
     private final Map<NodeId, Integer> followers = new TreeMap<>();
     private final Set<NodeId> electedNodes = new TreeSet<>();
-    /** The nodes that start at time zero, and have not had their turn. */
+    /** The nodes that start at time zero and have not handled their start event yet. */
     private final Set<NodeId> notStarted = new TreeSet<>();
 
     private int running;
@@ -47,7 +48,7 @@ public final class LeaderView implements Checker {
     private Double electedAtMillis;
     private Double agreedAtMillis;
     private long reportFromNanos;
-    /** The leader on which all agreed before the report begins; null from the moment when they do not. */
+    /** The leader on which all nodes agreed during the warm-up; null once that agreement has ended. */
     private NodeId agreedBefore;
 
     /** Creates the view of a run that begins without a leader. */
@@ -55,7 +56,7 @@ public final class LeaderView implements Checker {
         this(null);
     }
 
-    /** Creates the view of a run that begins with this leader, which is not elected; null for none. */
+    /** Creates the view of a run that begins with this leader, which does not count as an election; null for none. */
     public LeaderView(NodeId initialLeader) {
         this.initialLeader = initialLeader;
     }
@@ -65,15 +66,15 @@ public final class LeaderView implements Checker {
         reportFromNanos = nanos;
     }
 
-    /** Names the nodes of the run, and those of them that do not start at time zero. */
-    public void startsWith(List<NodeId> nodes, List<NodeId> down) {
+    /** Sets the nodes of the run, and which of them are down at time zero. */
+    public void setInitialNodes(List<NodeId> nodes, List<NodeId> down) {
         notStarted.addAll(nodes);
         down.forEach(notStarted::remove);
     }
 
     /**
-     * Whether some of the nodes that start at time zero have not had their turn. They start together, so a state in between
-     * only shows the order of their list.
+     * Returns whether some nodes have yet to handle their start event at time zero. They start simultaneously, so a
+     * state in between reflects only the order in which they are listed and must not be judged.
      */
     boolean isStarting(World world) {
         return !notStarted.isEmpty() && world.now() == 0;
@@ -95,7 +96,7 @@ public final class LeaderView implements Checker {
             running++;
             notStarted.remove(node);
             if (agreedAtMillis != null && agreedAtMillis == world.now() / 1e6) {
-                agreedAtMillis = null; // of nodes that restart together, only the first ones had agreed
+                agreedAtMillis = null; // premature: more nodes are restarting at this same instant
             }
         }
         List<Notice> notices = o.notices();
@@ -159,13 +160,13 @@ public final class LeaderView implements Checker {
         }
     }
 
-    /** The node that a running node takes for the leader; null for none. */
+    /** Returns the leader that this running node follows; null for none. */
     public NodeId follows(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? null : view.leader;
     }
 
-    /** Whether this node, running or paused, takes itself for the leader at this moment, by its own clock. */
+    /** Returns whether this node, running or paused, currently considers itself the leader by its own clock. */
     public boolean leads(NodeId node, World world) {
         PublishedView view = views.get(node);
         return view != null
@@ -173,30 +174,33 @@ public final class LeaderView implements Checker {
                 && (view.untilNanos == NO_END || world.localNanos(node, world.now()) < view.untilNanos);
     }
 
-    /** Whether this node leads and has not published when its lead ends. */
+    /** Returns whether this node leads without having published an end of its lease. */
     boolean leadsWithoutEnd(NodeId node) {
         return leadsUntilLocal(node) == NO_END;
     }
 
-    /** The moment on its own clock when the lead of this node ends unless extended. */
+    /** Returns the time on the node's own clock at which its leadership ends unless it is extended. */
     public long leadsUntilLocal(NodeId node) {
         PublishedView view = views.get(node);
         return view == null || !view.elected ? Long.MIN_VALUE : view.untilNanos;
     }
 
-    /** The token under which this node leads or led last; 0 if it has none. */
+    /** Returns the token under which this node leads or led last; 0 if it has none. */
     public long token(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? 0 : view.token;
     }
 
-    /** The number of the last lead of this node, counting all leads of the run from 1; 0 if it never led. */
+    /**
+     * Returns the number of the last election that this node won, counting all elections of the run from 1; 0 if it
+     * never led.
+     */
     public int leadNumber(NodeId node) {
         PublishedView view = views.get(node);
         return view == null ? 0 : view.leadNumber;
     }
 
-    /** The nodes that take themselves for the leader now, by id. */
+    /** Returns the nodes that currently consider themselves the leader, sorted by id. */
     public List<NodeId> leaders(World world) {
         List<NodeId> leaders = new ArrayList<>();
         for (NodeId node : electedNodes) {
@@ -207,12 +211,12 @@ public final class LeaderView implements Checker {
         return leaders;
     }
 
-    /** The nodes that were elected and not revoked, even if their lease has ended since. */
+    /** Returns the nodes that were elected and not revoked, even if their lease has ended since. */
     public Set<NodeId> electedNodes() {
         return electedNodes;
     }
 
-    /** The leader that all running nodes follow and that leads; null if there is none. */
+    /** Returns the leader that all running nodes follow and that leads; null if there is none. */
     public NodeId agreedLeader(World world) {
         if (followers.size() != 1 || isStarting(world)) {
             return null;
@@ -222,8 +226,8 @@ public final class LeaderView implements Checker {
     }
 
     /**
-     * The node that leads now; null if none does. Of several, the one with the most followers, and of these the one that
-     * was elected last.
+     * Returns the current leader; null if there is none. If several nodes lead, returns the one with the most
+     * followers, and in a tie the one elected last.
      */
     public NodeId leader(World world) {
         return leaders(world).stream()
@@ -232,22 +236,22 @@ public final class LeaderView implements Checker {
                 .orElse(null);
     }
 
-    /** Whether two running nodes follow different leaders. */
+    /** Returns whether two running nodes follow different leaders. */
     public boolean hasConflict() {
         return followers.size() > 1;
     }
 
-    /** Whether a running node follows a leader that is down. */
+    /** Returns whether a running node follows a leader that is down. */
     public boolean isDeadLeaderFollowed() {
         return !views.keySet().containsAll(followers.keySet());
     }
 
-    /** The number of elections so far. */
+    /** Returns the number of elections so far. */
     public int elections() {
         return elections;
     }
 
-    /** The figures for the report: the leaders, the first election and agreement, and the final leader. */
+    /** Returns the figures for the report: the leaders, the first election and agreement, and the final leader. */
     public Map<String, Object> report(World world) {
         NodeId agreed = agreedLeader(world);
         Map<String, Object> report = new TreeMap<>();

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Evaluates propositions after the current event. Must be called right after the {@link LeaderView}. */
+/**
+ * Evaluates the {@link Proposition propositions} of a scenario, such as {@code leads(5)}, against the current state of
+ * a run. It must observe each event after the {@link LeaderView}.
+ */
 public final class PropositionEvaluator implements Checker {
     private static final Set<String> ABOUT_EVENTS =
             Set.of("elected", "revoked", "suspected", "trusted", "crashed", "started", "sent", "received", "explained");
@@ -24,7 +27,7 @@ public final class PropositionEvaluator implements Checker {
     private final Map<Proposition, MessagePattern> patterns =
             new TreeMap<>((a, b) -> a.toString().compareTo(b.toString()));
     private final Set<String> broken = new TreeSet<>();
-    private final Suspicions suspicions = new Suspicions();
+    private final SuspicionTracker suspicions = new SuspicionTracker();
     private Occurrence lastEvent;
     private long staleAccepted;
     private long staleRefused;
@@ -57,12 +60,15 @@ public final class PropositionEvaluator implements Checker {
         }
     }
 
-    /** Whether a proposition is true now. One about an event is true if the last event matches. */
+    /** Returns whether a proposition is true now. A proposition about an event is true if the last event matches it. */
     public boolean holds(Proposition what, World world) {
         return evaluate(what, world) != what.negated();
     }
 
-    /** Whether a proposition has a value now. One about a state has none until all first processes have started. */
+    /**
+     * Returns whether a proposition can be evaluated now. A proposition about the state is undefined until all nodes
+     * have handled their start at time zero.
+     */
     boolean isDefined(Proposition what, World world) {
         return !view.isStarting(world) || what.isCheck() || ABOUT_EVENTS.contains(what.name());
     }

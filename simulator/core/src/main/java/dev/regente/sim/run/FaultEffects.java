@@ -18,43 +18,54 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 
-/** Applies faults to a simulation, and schedules their ends. */
+/**
+ * Translates each {@link Fault} of a scenario into operations on the simulation, and schedules its repair if it has a
+ * duration.
+ */
 final class FaultEffects {
     private final Simulation simulation;
     private final SystemRun system;
     private final Assumptions assumptions;
     private final MessageFaults messages;
-    private final LostDisks lostDisks;
+    private final LostDiskTracker lostDisks;
     private int healCount;
 
-    /** @param onLaterEnd receives the end of every disturbance that was not known before */
+    /**
+     * Creates the effects for one run.
+     *
+     * @param onLaterEnd is called with the time of each message that a fault affects, because that time is not known in
+     *     advance and may postpone the end of the last fault
+     */
     FaultEffects(Simulation simulation, SystemRun system, Assumptions assumptions, LongConsumer onLaterEnd) {
         this.simulation = simulation;
         this.system = system;
         this.assumptions = assumptions;
-        this.lostDisks = new LostDisks(system, assumptions);
+        this.lostDisks = new LostDiskTracker(system, assumptions);
         this.messages = new MessageFaults(simulation, onLaterEnd);
     }
 
-    /** Applies a fault now, whatever its own moment. Returns why it hit nobody; null if it did. */
+    /**
+     * Applies a fault now, ignoring its scheduled time. Returns null if it took effect, and otherwise the reason why it
+     * affected no node.
+     */
     String apply(Fault fault, Choices.Stream choices) {
         if (fault.target() == null) {
             applyToLinks(fault);
             return null;
         }
-        lostDisks.update(simulation);
+        lostDisks.forgetRecovered(simulation);
         boolean ofDownNodes = fault instanceof Fault.Restart || fault instanceof Fault.Wipe;
         boolean ofAnyNode = fault instanceof Fault.Restore || fault instanceof Fault.DriftClock;
         Predicate<NodeId> possible = id -> ofAnyNode || simulation.isUp(id) != ofDownNodes;
         List<NodeId> nodes = targets(fault.target(), possible, choices);
         boolean waits = !nodes.isEmpty() && (fault instanceof Fault.SlowNode || fault instanceof Fault.SlowDisk);
-        String missed = waits || nodes.stream().anyMatch(possible) ? null : whyMissed(fault.target(), ofDownNodes);
+        String missed = waits || nodes.stream().anyMatch(possible) ? null : missedReason(fault.target(), ofDownNodes);
         if (ofDownNodes) {
             applyToDownNodes(fault, nodes);
         } else if (fault instanceof Fault.Restore restore) {
             restore(restore, nodes);
         } else if (fault instanceof Fault.DriftClock drift) {
-            assumptions.note(Assumption.CLOCK_BOUND, "a clock drifts more than the others");
+            assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock drifts more than the others");
             nodes.forEach(id -> simulation.driftClock(id, drift.byPpb()));
         } else {
             applyToRunningNodes(fault, nodes);
@@ -62,7 +73,7 @@ final class FaultEffects {
         return missed;
     }
 
-    private String whyMissed(Target target, boolean ofDownNodes) {
+    private String missedReason(Target target, boolean ofDownNodes) {
         String what = target == Target.Then.LEADER && leader().isEmpty()
                 ? "there was no leader"
                 : "none of its target nodes was " + (ofDownNodes ? "down" : "running");
@@ -71,20 +82,20 @@ final class FaultEffects {
 
     private void applyToDownNodes(Fault fault, List<NodeId> nodes) {
         if (fault instanceof Fault.Restart restart && restart.as() != null) {
-            assumptions.note(Assumption.OWN_IDENTITY, nodes + " was started under the id of " + restart.as());
+            assumptions.markBroken(Assumption.OWN_IDENTITY, nodes + " was started under the id of " + restart.as());
             nodes.forEach(id -> simulation.restartAs(id, restart.as()));
         } else if (fault instanceof Fault.Restart) {
             nodes.forEach(simulation::restart);
         } else {
-            lostDisks.wiped(nodes, simulation);
+            lostDisks.recordWipe(nodes, simulation);
             nodes.forEach(simulation::wipe);
         }
     }
 
     private void restore(Fault.Restore restore, List<NodeId> nodes) {
-        lostDisks.restored(nodes, simulation);
+        lostDisks.recordRestore(nodes, simulation);
         if (restore.silent()) {
-            assumptions.note(
+            assumptions.markBroken(
                     Assumption.HONEST_DISK, "a disk was restored from an older copy without the node noticing");
         }
         for (NodeId id : nodes) {
@@ -101,14 +112,14 @@ final class FaultEffects {
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Crash crash) {
             nodes.forEach(id -> simulation.crash(id, crash.silent()));
-            after(lasting, () -> nodes.forEach(simulation::restart));
+            scheduleAfter(lasting, () -> nodes.forEach(simulation::restart));
         } else if (fault instanceof Fault.Pause) {
             nodes.forEach(id -> simulation.pause(id, lasting));
         } else if (fault instanceof Fault.Suspend) {
-            assumptions.note(Assumption.CLOCK_BOUND, "a node was suspended together with its clock");
+            assumptions.markBroken(Assumption.CLOCK_BOUND, "a node was suspended together with its clock");
             nodes.forEach(id -> simulation.suspend(id, lasting));
         } else if (fault instanceof Fault.JumpClock jump) {
-            assumptions.note(Assumption.CLOCK_BOUND, "a clock jumped");
+            assumptions.markBroken(Assumption.CLOCK_BOUND, "a clock jumped");
             nodes.forEach(id -> simulation.jumpClock(id, jump.byNanos()));
         } else if (fault instanceof Fault.FlapNode flap) {
             long end = simulation.now() + lasting;
@@ -116,10 +127,10 @@ final class FaultEffects {
         } else if (fault instanceof Fault.SlowDisk slow) {
             slow(nodes, slow.byNanos(), lasting, simulation::slowDisk);
         } else if (fault instanceof Fault.SlowNode slow) {
-            assumptions.note(Assumption.SYNCHRONY, "a node was slow");
+            assumptions.markBroken(Assumption.SYNCHRONY, "a node was slow");
             slow(nodes, slow.byNanos(), lasting, simulation::slowNode);
         } else if (fault instanceof Fault.Elect) {
-            assumptions.note(Assumption.ONE_STARTER, "a node starts another election");
+            assumptions.markBroken(Assumption.ONE_STARTER, "a node starts another election");
             nodes.forEach(id -> simulation.askNow(id, LeaderView.PART, new ClassicRing.Start()));
         } else if (fault instanceof Fault.FailDisk) {
             nodes.forEach(simulation::failDisk);
@@ -130,17 +141,17 @@ final class FaultEffects {
 
     private void slow(List<NodeId> nodes, long byNanos, long lasting, BiConsumer<NodeId, Long> change) {
         nodes.forEach(id -> change.accept(id, byNanos));
-        after(lasting, () -> nodes.forEach(id -> change.accept(id, 0L)));
+        scheduleAfter(lasting, () -> nodes.forEach(id -> change.accept(id, 0L)));
     }
 
     private void applyToLinks(Fault fault) {
         long lasting = fault.forNanos();
         if (fault instanceof Fault.Clog || fault instanceof Fault.SlowLink || fault instanceof Fault.Match) {
-            assumptions.note(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
+            assumptions.markBroken(Assumption.NO_MESSAGE_FAULTS, "a fault drops, delays or alters selected messages");
         }
         if (fault instanceof Fault.Partition partition) {
             simulation.partition(partition.groups(), partition.silent());
-            afterUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
+            scheduleUnlessHealed(lasting, () -> simulation.healPartition(partition.groups()));
         } else if (fault instanceof Fault.Cut cut) {
             cut(cut.links(), cut.silent(), lasting);
         } else if (fault instanceof Fault.Heal) {
@@ -151,9 +162,9 @@ final class FaultEffects {
                 system.changeMembers(simulation, members.voters());
             }
         } else if (fault instanceof Fault.Clog clog) {
-            after(lasting, messages.clog(clog.links()));
+            scheduleAfter(lasting, messages.clog(clog.links()));
         } else if (fault instanceof Fault.SlowLink slow) {
-            after(lasting, messages.slow(slow.links(), slow.byNanos()));
+            scheduleAfter(lasting, messages.slow(slow.links(), slow.byNanos()));
         } else if (fault instanceof Fault.FlapLink flap) {
             flap(flap, simulation.now() + lasting);
         } else if (fault instanceof Fault.Match match) {
@@ -173,14 +184,14 @@ final class FaultEffects {
             }
         }
         cuts.forEach(link -> simulation.cut(link[0], link[1], silent));
-        afterUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
+        scheduleUnlessHealed(forNanos, () -> cuts.forEach(link -> simulation.heal(link[0], link[1])));
     }
 
     private void flap(Fault.FlapLink flap, long end) {
         long left = end - simulation.now();
         if (left > 0) {
             cut(flap.links(), false, Math.min(left, flap.downNanos()));
-            after(flap.downNanos() + flap.upNanos(), () -> flap(flap, end));
+            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> flap(flap, end));
         }
     }
 
@@ -188,28 +199,31 @@ final class FaultEffects {
         long left = end - simulation.now();
         if (left > 0) {
             simulation.crash(id, false);
-            after(Math.min(left, flap.downNanos()), () -> simulation.restart(id));
-            after(flap.downNanos() + flap.upNanos(), () -> flap(id, flap, end));
+            scheduleAfter(Math.min(left, flap.downNanos()), () -> simulation.restart(id));
+            scheduleAfter(flap.downNanos() + flap.upNanos(), () -> flap(id, flap, end));
         }
     }
 
-    /** The present leader, as the system sees it. */
+    /** Returns the present leader, as the system sees it. */
     Optional<NodeId> leader() {
         return system.leader(simulation);
     }
 
-    /** Schedules the end of a cut, unless all links are healed before: it could end a newer cut of the same link. */
-    private void afterUnlessHealed(long nanos, Runnable action) {
+    /**
+     * Schedules the end of a cut. The action is skipped if all links are healed before then, because it could otherwise
+     * end a newer cut of the same link.
+     */
+    private void scheduleUnlessHealed(long nanos, Runnable action) {
         int before = healCount;
-        after(nanos, () -> {
+        scheduleAfter(nanos, () -> {
             if (healCount == before) {
                 action.run();
             }
         });
     }
 
-    /** Schedules an action; none if the time is zero. */
-    void after(long nanos, Runnable action) {
+    /** Schedules an action after this delay. A delay of zero means "never", as for a fault without a duration. */
+    void scheduleAfter(long nanos, Runnable action) {
         if (nanos > 0) {
             simulation.at(simulation.now() + nanos, s -> action.run());
         }

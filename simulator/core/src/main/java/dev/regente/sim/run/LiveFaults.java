@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A run that takes more faults while it goes on, so that they can be aimed at what happens in it.
+ * A handle for adding faults to a run in progress, so that they can react to what happens in the run.
  *
- * @param leader returns the present leader, as the system sees it
- * @param schedule takes a fault with a moment in the future, whose target is a list of ids or all nodes
+ * @param leader returns the current leader, as the system sees it
+ * @param schedule schedules a fault; its time must be in the future, and its target a list of ids or all nodes
  */
 public record LiveFaults(Simulation simulation, Supplier<Optional<NodeId>> leader, Consumer<Fault> schedule) {}

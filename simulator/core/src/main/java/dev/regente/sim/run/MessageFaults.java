@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
-/** The active faults that pick messages, including those of slow and clogged links. */
+/** Applies the active faults that affect individual messages: {@code match} faults, slow links and clogged links. */
 final class MessageFaults implements Interceptor {
     /** An active fault, and the messages that it hits. */
     private static final class Rule {
@@ -35,7 +35,11 @@ final class MessageFaults implements Interceptor {
     private final List<Rule> rules = new ArrayList<>();
     private int lastNumber;
 
-    /** @param onHit receives the moment of every message that a fault hits */
+    /**
+     * Creates an interceptor without active faults.
+     *
+     * @param onHit is called with the current time whenever a fault affects a message
+     */
     MessageFaults(Simulation simulation, LongConsumer onHit) {
         this.simulation = simulation;
         this.onHit = onHit;
@@ -72,7 +76,7 @@ final class MessageFaults implements Interceptor {
         add(new Rule(number, match.messages(), match.nth(), verdict, until));
     }
 
-    /** Ends every rule that holds exactly these messages. */
+    /** Ends every {@code hold} fault with exactly this pattern, and delivers the held messages. */
     void release(MessagePattern messages) {
         List<Rule> holds = rules.stream()
                 .filter(rule -> rule.verdict.action() == Action.HOLD && rule.messages.equals(messages))

@@ -3,9 +3,9 @@ package dev.regente.sim.run;
 import dev.regente.sim.scenario.Fault;
 
 /**
- * A fault of a scenario that did not happen although the run reached its end. It is reported, because readers of the
- * result would believe that it did.
+ * A fault of a scenario that did not happen although the run reached its end. It is reported so that nobody assumes
+ * that the run tested it.
  *
- * @param why what it was waiting for
+ * @param why the reason why the fault did not happen
  */
 public record MissedFault(Fault fault, String why) {}

@@ -10,10 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A manual step in a run: an event out of order, a lost message, a stopped process, a cut link. Between moves the run
- * continues by its choices. Written as {@code 12 happen 345}: after 12 events, the waiting event with the id 345.
+ * A step that the user takes in an interactive run, such as reordering an event, dropping a message, crashing a process
+ * or cutting a link. Between moves the run continues automatically. The text form {@code 12 happen 345} means: after 12
+ * events, execute the waiting event with the id 345.
  *
- * @param atEvents after how many events
+ * @param atEvents the number of events after which the move is applied
  * @param what the id of the waiting event, or the number of the node
  * @param other the other node of a link; or a duration in nanoseconds; otherwise 0
  */
@@ -42,11 +43,11 @@ public record Move(long atEvents, Action action, long what, long other) {
         HEAL,
         /** A node becomes a voter. */
         JOIN,
-        /** A node is a voter no longer. */
+        /** A node stops being a voter. */
         LEAVE;
 
-        /** Whether it concerns a waiting event; otherwise it concerns a node. */
-        public boolean isOfEvent() {
+        /** Returns whether this action applies to a waiting event, as opposed to a node. */
+        public boolean targetsEvent() {
             return compareTo(DELAY) <= 0;
         }
 
@@ -92,7 +93,7 @@ public record Move(long atEvents, Action action, long what, long other) {
         return NodeId.of(Math.toIntExact(number));
     }
 
-    /** Heals a link however often it was cut, by faults of the scenario too. */
+    /** Removes all cuts of one direction of a link, including those made by the scenario's faults. */
     private static void heal(Simulation simulation, NodeId from, NodeId to) {
         while (!simulation.passes(from, to)) {
             simulation.heal(from, to);

@@ -7,7 +7,10 @@ import dev.regente.sim.core.World;
 import dev.regente.sim.property.LeaderView;
 import java.util.List;
 
-/** Checks {@code one-leader-at-a-time} (S2). Reports a violation when it begins, and not again while it lasts. */
+/**
+ * Checks the safety property {@code one-leader-at-a-time} (guarantee S2). It reports a split brain once when it begins,
+ * and not again while it lasts.
+ */
 final class OneLeaderCheck implements Checker {
     private final LeaderView view;
     private boolean violated;

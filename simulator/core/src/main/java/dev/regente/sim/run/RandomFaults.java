@@ -16,9 +16,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The faults of a {@link Fault.Every}, drawn one after the other. At the end all is healed: processes run, links pass
- * messages, disks and clocks have their usual speed. In swarm mode each run leaves out some of the kinds, because runs
- * with few kinds find what runs with all of them hide (Groce and others, Swarm Testing, ISSTA 2012).
+ * Injects the random faults of a {@link Fault.Every}, drawing them one after the other during the run. At the end
+ * everything is repaired: processes run, links pass messages, disks and clocks have their usual speed. In swarm mode
+ * each run leaves out some of the kinds, because some bugs appear only when other kinds of faults do not mask them
+ * (Groce and others, Swarm Testing, ISSTA 2012).
  */
 final class RandomFaults {
     private static final long MILLI = 1_000_000;
@@ -31,7 +32,11 @@ final class RandomFaults {
     private final Consumer<Fault> onDrawn;
     private final SortedMap<Chaos, Integer> weights;
 
-    /** @param onDrawn receives each drawn fault, with its moment */
+    /**
+     * Creates the injector.
+     *
+     * @param onDrawn is called with each drawn fault, including its time
+     */
     RandomFaults(
             Simulation simulation,
             FaultEffects effects,
@@ -43,11 +48,11 @@ final class RandomFaults {
         this.every = every;
         this.choices = choices;
         this.onDrawn = onDrawn;
-        this.weights = every.swarm() ? someKinds(every.pick(), choices) : every.pick();
+        this.weights = every.swarm() ? drawKindSubset(every.pick(), choices) : every.pick();
     }
 
     /** Keeps each kind with a probability of one half, and at least one. */
-    private static SortedMap<Chaos, Integer> someKinds(SortedMap<Chaos, Integer> pick, Choices.Stream choices) {
+    private static SortedMap<Chaos, Integer> drawKindSubset(SortedMap<Chaos, Integer> pick, Choices.Stream choices) {
         SortedMap<Chaos, Integer> kept = new TreeMap<>();
         pick.forEach((kind, weight) -> {
             if (choices.choose(2) == 1) {
@@ -63,7 +68,7 @@ final class RandomFaults {
 
     void schedule() {
         scheduleNext(every.atNanos());
-        // repairs what faults left, such as a node that was down when its fault ended
+        // Repair whatever is still broken, such as a node that stayed down.
         simulation.at(every.untilNanos(), s -> {
             effects.apply(new Fault.Heal(now()), choices);
             effects.apply(new Fault.Restart(now(), Target.Then.ALL), choices);
@@ -91,7 +96,7 @@ final class RandomFaults {
             case DISK_LOSS -> {
                 apply(new Fault.Crash(now(), one, true, 0));
                 apply(new Fault.Wipe(now(), one));
-                effects.after(lasting, () -> apply(new Fault.Restart(now(), one)));
+                effects.scheduleAfter(lasting, () -> apply(new Fault.Restart(now(), one)));
             }
             case PAUSE_ONE -> apply(new Fault.Pause(now(), one, lasting));
             case PAUSE_LEADER -> apply(new Fault.Pause(now(), Target.Then.LEADER, lasting));
@@ -117,12 +122,12 @@ final class RandomFaults {
                 apply(new Fault.SlowDisk(now(), one, choices.between(10 * MILLI, 1_000 * MILLI), lasting));
             case FAIL_DISK -> {
                 apply(new Fault.FailDisk(now(), one));
-                effects.after(lasting, () -> apply(new Fault.Crash(now(), one, true, MILLI)));
+                effects.scheduleAfter(lasting, () -> apply(new Fault.Crash(now(), one, true, MILLI)));
             }
             case JUMP_CLOCK -> apply(new Fault.JumpClock(now(), one, choices.between(100 * MILLI, 5_000 * MILLI)));
             case DRIFT_CLOCK -> {
                 apply(new Fault.DriftClock(now(), one, choices.between(0, 2 * MAX_DRIFT_PPB) - MAX_DRIFT_PPB));
-                effects.after(lasting, () -> apply(new Fault.DriftClock(now(), one, 0)));
+                effects.scheduleAfter(lasting, () -> apply(new Fault.DriftClock(now(), one, 0)));
             }
             case FLAP_ONE ->
                 apply(new Fault.FlapNode(
@@ -194,7 +199,7 @@ final class RandomFaults {
             if (choices.choose(2) == 1) {
                 long begin = choices.between(0, lasting / 3);
                 long end = choices.between(2 * lasting / 3, lasting);
-                effects.after(
+                effects.scheduleAfter(
                         Math.max(1, begin),
                         () -> apply(new Fault.Clog(now(), LinkPattern.ofNode(node), Math.max(MILLI, end - begin))));
             }

@@ -13,13 +13,15 @@ import java.util.List;
 import java.util.zip.CRC32;
 
 /**
- * A recorded run as text that can be sent by mail: the scenario, every choice, and the result. At most 256 MB, in lines
- * that end in a line feed:
+ * A recorded run and its text format, the {@code .run} file. It contains the scenario, every random choice and the
+ * result, so the run can be replayed exactly on another machine. A file has at most 256 MB, and consists of these
+ * sections, in lines that end in a line feed:
  *
  * <ul>
- *   <li>{@code regente-run 4}: the version of the format; up to 2, closed connections overtook messages, and up to 3, nominations
- *       were not staggered, the sales log resent after fixed times, a large ring had an event for each
- *       connection, and {@code cluster.legacy-textbook} applied
+ *   <li>{@code regente-run 4}: the version of the format. Older versions imply older behaviour. Up to version 2, a
+ *       connection could close before its last messages arrived. Up to version 3, nominations were not staggered, the
+ *       sales log resent after fixed times, a large ring had an event for each connection, and
+ *       {@code cluster.legacy-textbook} applied
  *   <li>{@code regente}: optional; the version of the program that recorded it
  *   <li>{@code jdk}, {@code system}: the Java that recorded it; the system that was run
  *   <li>{@code digest}, {@code fingerprint}: SHA-256 of the scenario; hash of the whole run
@@ -36,7 +38,7 @@ import java.util.zip.CRC32;
  * </ul>
  *
  * @param violation the first violation as text; {@code none} if everything held
- * @param trail shows where a repetition differs
+ * @param trail intermediate hashes that show where a replay diverges
  * @param program the version of the program that recorded it, with its commit; null if unknown
  * @param jdk the Java version that recorded it
  * @param moves the manual steps; none in an automatic run
@@ -68,13 +70,15 @@ public record RunFile(
         moves = List.copyOf(moves);
     }
 
-    /** The version of the running Java. */
+    /** Returns the version of the running Java. */
     public static String thisJava() {
         String version = System.getProperty("java.runtime.version");
         return version == null ? "none: in a browser" : version;
     }
 
-    /** The version of the running program with its commit, as {@code regente} sets it; null in other programs. */
+    /**
+     * Returns the version of the running program with its commit, as {@code regente} sets it; null in other programs.
+     */
     public static String thisProgram() {
         return System.getProperty("regente.version");
     }
@@ -84,16 +88,16 @@ public record RunFile(
         this(scenario, choices, fingerprint, violation, RunTrail.NONE, thisProgram(), thisJava(), List.of());
     }
 
-    /** The record of a run. */
+    /** Creates the recording of a finished run. */
     public static RunFile of(ScenarioRun.Outcome outcome) {
         return new RunFile(
                 outcome.scenario(), outcome.choices().recording(), outcome.fingerprint(), outcome.firstFailure());
     }
 
     /**
-     * Rejects a run with manual steps: without them it would be another run.
+     * Throws if the run has manual steps, for operations that cannot preserve them.
      *
-     * @param work the intended use, for the message
+     * @param work the name of the operation, for the error message
      */
     public void requireNoMoves(String work) {
         if (!moves.isEmpty()) {
@@ -101,12 +105,15 @@ public record RunFile(
         }
     }
 
-    /** A copy with these manual steps. */
+    /** Returns a copy with these manual steps. */
     public RunFile withMoves(List<Move> done) {
         return new RunFile(scenario, choices, fingerprint, violation, trail, program, jdk, done);
     }
 
-    /** The record of a run with a trail, to find differences of a repetition. Runs the scenario again. */
+    /**
+     * Creates a recording with a {@link RunTrail}, which shows where a later replay diverges. This runs the scenario a
+     * second time.
+     */
     public static RunFile of(ScenarioRun run, ScenarioRun.Outcome outcome) {
         RunTrail.Recorder recorder = new RunTrail.Recorder();
         Choices again = Choices.replay(outcome.choices().recording());
@@ -162,7 +169,9 @@ public record RunFile(
         return body + "end " + checksum(body) + "\n";
     }
 
-    /** The oldest format that can hold this run, so that a file of an earlier release is written as it was read. */
+    /**
+     * Returns the oldest format that can hold this run, so that a file of an earlier release is written as it was read.
+     */
     private int oldestFormat() {
         if (scenario.cluster().staggers()
                 || !scenario.cluster().fixedResend()
@@ -180,7 +189,10 @@ public record RunFile(
         return scenario.cluster().ids().size() > Program.MOST_ANNOUNCED;
     }
 
-    /** Sets the keys whose values an older format implies: to those values, or to their defaults, which a file leaves out. */
+    /**
+     * Adjusts the scenario keys whose values an older format implies. When reading ({@code implied} is true), they get
+     * the old behaviour. When writing, they get their defaults, so that the file omits them.
+     */
     private static Scenario withImpliedKeys(Scenario scenario, int format, boolean implied) {
         Scenario.Cluster today = scenario.cluster().withLegacyTextbook(false);
         Scenario.Cluster older = today.withStagger(!implied)
@@ -195,7 +207,7 @@ public record RunFile(
                 : result.with(result.network().withCloseOvertaking(implied), result.clocks(), result.storage());
     }
 
-    /** The lines of a text that ends in a line feed. */
+    /** Returns the lines of a text that ends in a line feed. */
     private static List<String> lines(String text) {
         List<String> lines = List.of(text.split("\n", -1));
         return lines.subList(0, lines.size() - 1);
@@ -231,7 +243,7 @@ public record RunFile(
         out.write((int) rest);
     }
 
-    /** Parses the result of {@link #write}; line ends may have become those of Windows. */
+    /** Parses the result of {@link #write}. Windows line endings are accepted. */
     public static RunFile parse(String given) {
         String text = given.replace("\r\n", "\n");
         String first = text.split("\n", 2)[0];

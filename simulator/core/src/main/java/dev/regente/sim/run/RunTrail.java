@@ -11,12 +11,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hashes taken during a run, which show where and in what a repetition differs: the fingerprint of each ingredient
- * alone, and the whole fingerprint at intervals.
+ * Intermediate hashes of a recorded run, used to locate where and how a replay diverges from the recording.
  *
- * @param apart in the order of {@link Fingerprint#INGREDIENTS}; empty if not recorded
- * @param every the number of events between hashes
- * @param hashes one after each interval; the last one after the last event
+ * @param apart a separate fingerprint for each kind of input (times, nodes and so on), in the order of
+ *     {@link Fingerprint#INGREDIENTS}; empty if not recorded
+ * @param every the number of events between two hashes
+ * @param hashes the run's fingerprint after each interval; the last one is taken after the last event
  */
 public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes) {
     /** An empty trail. */
@@ -38,7 +38,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
         private int[] hashes = new int[256];
         private int size;
 
-        /** Must be called before the first event. */
+        /** Attaches the recorder to a simulation. Must be called before the first event. */
         public void begin(Simulation of) {
             simulation = of;
             of.ingredientsApart();
@@ -52,7 +52,7 @@ public record RunTrail(List<Fingerprint> apart, int every, List<Integer> hashes)
             hashes[size++] = (int) simulation.fingerprint().low();
         }
 
-        /** The trail; available after the run. */
+        /** Returns the trail; available after the run. */
         public RunTrail trail() {
             int every = Math.max(1, (size + MAX_HASHES - 1) / MAX_HASHES);
             List<Integer> kept = new ArrayList<>();

@@ -10,9 +10,9 @@ import dev.regente.sim.core.Traffic;
 import dev.regente.sim.core.TwinRun;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.property.Assumptions;
-import dev.regente.sim.property.Claims;
+import dev.regente.sim.property.ClaimsJudge;
 import dev.regente.sim.property.Expectations;
-import dev.regente.sim.property.FailOver;
+import dev.regente.sim.property.FailoverMetrics;
 import dev.regente.sim.property.LeaderView;
 import dev.regente.sim.property.PropositionEvaluator;
 import dev.regente.sim.scenario.Fault;
@@ -26,7 +26,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Runs a scenario with its system, any number of times. Every run starts from the beginning. */
+/**
+ * Runs a scenario in the simulator and returns the outcome. One instance can run the scenario any number of times; each
+ * run starts from the beginning.
+ */
 public final class ScenarioRun {
     private static final String REGISTER = "register";
     private static final long EVENTS_PER_NODE_AND_SECOND = 10_000;
@@ -69,12 +72,12 @@ public final class ScenarioRun {
             List<MissedFault> missedFaults,
             Choices choices) {
 
-        /** Whether there was no violation and all expectations were met. */
+        /** Returns whether there was no violation and all expectations were met. */
         public boolean held() {
             return violations.isEmpty() && expectations.stream().allMatch(Expectations.Result::held);
         }
 
-        /** The first violation or missed expectation, in one line; "none" if there was none. */
+        /** Returns the first violation or missed expectation, in one line; "none" if there was none. */
         public String firstFailure() {
             if (!violations.isEmpty()) {
                 return violations.get(0).toString().replaceAll("\\s+", " ").strip();
@@ -87,7 +90,7 @@ public final class ScenarioRun {
         }
     }
 
-    /** The system that is run. */
+    /** Returns the system that is run. */
     public SystemUnderTest system() {
         return system;
     }
@@ -138,8 +141,8 @@ public final class ScenarioRun {
     }
 
     /**
-     * Runs with the scenario's seed and without a fingerprint, and lets the caller add checkers and faults. To record the run,
-     * repeat it with these faults in its scenario.
+     * Runs with the scenario's seed and without a fingerprint, and lets the caller add checkers and faults. To record
+     * the run, repeat it with these faults in its scenario.
      */
     public Outcome runLive(Consumer<LiveFaults> setUp) {
         PreparedRun run = new PreparedRun(Choices.unrecorded(scenario.seed()), false);
@@ -148,7 +151,10 @@ public final class ScenarioRun {
         return run(run, List.of(), List.of(), Long.MAX_VALUE);
     }
 
-    /** Runs without a fingerprint, which takes most of the time in a browser: it is null in the result. */
+    /**
+     * Runs without computing a fingerprint, which takes most of the run time in a browser. The fingerprint in the
+     * result is null.
+     */
     public Outcome runUnhashed(Choices choices, List<Move> moves) {
         return run(new PreparedRun(choices, false), moves, List.of(), Long.MAX_VALUE);
     }
@@ -189,7 +195,10 @@ public final class ScenarioRun {
                 run.choices);
     }
 
-    /** The random faults of a run with these choices, each as a scheduled fault, to repeat the run without chance. */
+    /**
+     * Runs with these choices and returns the random faults that were drawn, each with a fixed time, so that they can
+     * be put into a scenario.
+     */
     public List<Fault> randomFaults(Choices choices) {
         PreparedRun run = new PreparedRun(choices, true);
         run.simulation.run(scenario.untilNanos());
@@ -201,14 +210,17 @@ public final class ScenarioRun {
         return new PreparedRun(choices, true).simulation;
     }
 
-    /** Says which clusters can change their members, for one that cannot. */
+    /** Returns the error message for a membership change in a cluster that does not support one. */
     public String whyMembersStay() {
         return "membership changes need bully or ring with safety tokens or leased, or the system sales-nodes; this scenario has the system "
                 + scenario.system() + ", the algorithm " + scenario.cluster().algorithm() + " and safety "
                 + scenario.cluster().safety();
     }
 
-    /** A run that is set up, its system, and the results of its expectations if nothing more happens. */
+    /**
+     * A run that is set up but not started: its simulation, its system, and a supplier of the expectations' results as
+     * they stand at the time of the call.
+     */
     public record Begun(Simulation simulation, SystemRun system, Supplier<List<Expectations.Result>> expectations) {}
 
     /**
@@ -226,12 +238,12 @@ public final class ScenarioRun {
         final SystemRun systemRun = system.open(scenario);
         final Simulation simulation;
         final LeaderView view = systemRun.leaderView();
-        final FailOver failOver = new FailOver(view, scenario.warmUpNanos(), systemRun.namesSuspects());
+        final FailoverMetrics failOver = new FailoverMetrics(view, scenario.warmUpNanos(), systemRun.namesSuspects());
         final PropositionEvaluator propositions = new PropositionEvaluator(view);
         final ScheduledFaults scheduledFaults;
         final Assumptions assumptions = new Assumptions(scenario);
         final Expectations expectations;
-        final Register register;
+        final RegisterWorkload register;
         final Choices choices;
         final boolean hashed;
 
@@ -258,12 +270,12 @@ public final class ScenarioRun {
                     .eventLimit(eventLimit())
                     .detector(scenario.cluster()
                             .detector()
-                            .inEngine(scenario.cluster().timeoutNanos()));
+                            .toFailureDetector(scenario.cluster().timeoutNanos()));
             if (!hashed) {
                 simulation.withoutFingerprint();
             }
             systemRun.settle(simulation);
-            view.startsWith(scenario.cluster().ids(), scenario.cluster().down());
+            view.setInitialNodes(scenario.cluster().ids(), scenario.cluster().down());
             if (scenario.warmUpNanos() > 0) {
                 view.reportFrom(scenario.warmUpNanos());
                 simulation.at(scenario.warmUpNanos(), Simulation::restartTraffic);
@@ -271,11 +283,11 @@ public final class ScenarioRun {
             scheduledFaults = new ScheduledFaults(simulation, systemRun, propositions, assumptions);
             expectations = new Expectations(scenario, propositions, view, scheduledFaults::lastFaultEnd);
             register = scenario.workload().app().equals(REGISTER)
-                    ? new Register(simulation, view, propositions, scenario)
+                    ? new RegisterWorkload(simulation, view, propositions, scenario)
                     : null;
             simulation.watch(view).watch(failOver).watch(propositions).watch(assumptions);
             systemRun.claims().ifPresent(claims -> {
-                simulation.judge(new Claims(claims, expectations.always(), assumptions, propositions));
+                simulation.judge(new ClaimsJudge(claims, expectations.always(), assumptions, propositions));
                 simulation.watch(new OneLeaderCheck(view));
             });
             systemRun.checkers().forEach(simulation::watch);
@@ -297,21 +309,21 @@ public final class ScenarioRun {
         }
     }
 
-    /** The most events of a run, so that messages that cause ever more messages do not fill the memory. */
+    /** Returns the event limit of a run, which stops a message storm before it fills the memory. */
     private long eventLimit() {
         long seconds = 1 + scenario.untilNanos() / 1_000_000_000L;
         return 100_000 + EVENTS_PER_NODE_AND_SECOND * scenario.cluster().ids().size() * seconds;
     }
 
-    /** Runs the scenario twice and compares event by event; empty if both runs are equal to the last bit. */
+    /** Runs the scenario twice and compares event by event; empty if both runs are identical. */
     public Optional<TwinRun.Difference> twin() {
         return twin(() -> Choices.seeded(scenario.seed()));
     }
 
     /**
-     * Runs twice with these choices.
+     * Runs twice with the same choices and returns the first difference, if any.
      *
-     * @param choices gives equal choices for each of the two runs
+     * @param choices supplies a new, equal source of choices for each run
      */
     public Optional<TwinRun.Difference> twin(Supplier<Choices> choices) {
         return TwinRun.compare(() -> new PreparedRun(choices.get(), true).simulation, scenario.untilNanos());

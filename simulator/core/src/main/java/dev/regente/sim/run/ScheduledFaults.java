@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Applies the faults of a scenario: at their moments, when their conditions come true, and at random. The i-th fault
- * draws from the stream {@code fault/i}.
+ * Applies the faults of a scenario: at their scheduled times, when their conditions become true, or at random. The i-th
+ * fault draws from the stream {@code fault/i}.
  */
 final class ScheduledFaults implements Checker {
     private static final class ConditionalFault {
@@ -60,12 +60,12 @@ final class ScheduledFaults implements Checker {
         lastFaultNanos = Math.max(lastFaultNanos, nanos);
     }
 
-    /** The random faults so far, each as a scheduled fault. */
+    /** Returns the random faults so far, each as a scheduled fault. */
     List<Fault> randomFaults() {
         return List.copyOf(randomFaults);
     }
 
-    /** The faults that did not happen in a run that ended at this moment. */
+    /** Returns the faults that did not happen in a run that ended at this moment. */
     List<MissedFault> missed(long endNanos) {
         List<MissedFault> missed = new ArrayList<>(withoutTarget);
         for (Fault fault : timed) {
@@ -81,7 +81,7 @@ final class ScheduledFaults implements Checker {
         return missed;
     }
 
-    /** The end of the last fault, as far as it is known now. */
+    /** Returns the end of the last fault, as far as it is known now. */
     long lastFaultEnd() {
         return lastFaultNanos;
     }
@@ -122,7 +122,10 @@ final class ScheduledFaults implements Checker {
         simulation.at(fault.atNanos(), s -> apply(fault, fault, simulation.choices().stream("fault/live")));
     }
 
-    /** Applies a fault, and notes it if it hits nobody. A restart of all nodes may find them running. */
+    /**
+     * Applies a fault, and records it as missed if it affects no node. A restart of all nodes is never reported,
+     * because it is normal for all of them to be running.
+     */
     private void apply(Fault scheduled, Fault fault, Choices.Stream choices) {
         String why = effects.apply(fault, choices);
         if (why != null && !(fault instanceof Fault.Restart && fault.target() == Target.Then.ALL)) {
@@ -141,7 +144,7 @@ final class ScheduledFaults implements Checker {
         return fault instanceof Fault.Match || fault instanceof Fault.Clog || fault instanceof Fault.SlowLink;
     }
 
-    /** Whether a fault waits for a condition. */
+    /** Returns whether a fault waits for a condition. */
     boolean hasConditions() {
         return !conditional.isEmpty();
     }
@@ -153,7 +156,10 @@ final class ScheduledFaults implements Checker {
         }
     }
 
-    /** Schedules the fault when its condition came true n times. A lasting state counts once, an event each time. */
+    /**
+     * Schedules the fault once its condition has become true the required number of times. Only a change from false to
+     * true counts.
+     */
     private void check(ConditionalFault each, World world) {
         boolean now = propositions.holds(each.fault.what(), world);
         if (now && !each.heldBefore && ++each.count == each.fault.nth()) {

@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** Runs a scenario event by event. Not thread-safe. */
+/**
+ * Runs a scenario one event at a time for the step-through debugger, and keeps each node's state before and after its
+ * last event. Not thread-safe.
+ */
 public final class Stepper {
     private final Simulation simulation;
     private final Supplier<List<Expectations.Result>> expectations;
@@ -39,7 +42,7 @@ public final class Stepper {
         labels = NodeLabels.of(scenario);
     }
 
-    /** The labels under which the nodes of this run are shown. */
+    /** Returns the labels under which the nodes of this run are shown. */
     public NodeLabels labels() {
         return labels;
     }
@@ -76,37 +79,37 @@ public final class Stepper {
         newViolations = List.copyOf(now);
     }
 
-    /** The last event; valid until the next step. */
+    /** Returns the last event; valid until the next step. */
     public Occurrence last() {
         return simulation.last();
     }
 
-    /** Whether the run has ended. */
+    /** Returns whether the run has ended. */
     public boolean isOver() {
         return isOver;
     }
 
-    /** The results of all expectations; empty until the run has ended. */
+    /** Returns the results of all expectations; empty until the run has ended. */
     public List<Expectations.Result> expectations() {
         return isOver ? expectations.get() : List.of();
     }
 
-    /** Whether nothing was violated so far and, after the end, all expectations were met. */
+    /** Returns whether nothing was violated so far and, after the end, all expectations were met. */
     public boolean held() {
         return violations == 0 && expectations().stream().allMatch(Expectations.Result::held);
     }
 
-    /** The violations, then the findings, of the last event; mostly none. */
+    /** Returns the violations and then the findings of the last event; usually empty. */
     public List<Violation> broken() {
         return newViolations;
     }
 
-    /** Whether a node was elected at this event. */
+    /** Returns whether a node was elected at this event. */
     public boolean elects() {
         return !isOver && last().notices().stream().anyMatch(notice -> notice instanceof ElectionNotice.Elected);
     }
 
-    /** Whether a node began to lead or to follow in this term at this event. */
+    /** Returns whether a node began to lead or to follow in this term at this event. */
     public boolean reaches(long term) {
         return !isOver
                 && last().notices().stream()
@@ -115,27 +118,27 @@ public final class Stepper {
                                 || (notice instanceof ElectionNotice.LeaderChanged changed && changed.term() == term));
     }
 
-    /** The source of the choices. */
+    /** Returns the source of the choices. */
     public Choices choices() {
         return simulation.choices();
     }
 
-    /** The number of choices before the last event; the later ones led to it or were made in it. */
+    /** Returns the number of choices made before the last step. All later choices belong to that step. */
     public int choicesBefore() {
         return choicesBefore;
     }
 
-    /** The simulation in its present state. */
+    /** Returns the simulation in its present state. */
     public Simulation simulation() {
         return simulation;
     }
 
-    /** The states of the parts of this node after its last event; empty before its first. */
+    /** Returns the states of the parts of this node after its last event; empty before its first. */
     public Map<String, Value> state(NodeId node) {
         return states.getOrDefault(node, Map.of());
     }
 
-    /** The states of the parts of this node before its last event. */
+    /** Returns the states of the parts of this node before its last event. */
     public Map<String, Value> stateBefore(NodeId node) {
         return before.getOrDefault(node, Map.of());
     }

@@ -13,13 +13,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** One run of a system: its program, checkers and clients. It may keep state, because each run has its own object. */
+/**
+ * Everything that a simulated system contributes to one run: its program, checkers and clients. It may keep state,
+ * because each run has its own instance.
+ */
 public interface SystemRun {
 
-    /** The program on the nodes. */
+    /** Returns the program on the nodes. */
     Program program();
 
-    /** The checkers, called after every event in this order. */
+    /** Returns the checkers, called after every event in this order. */
     default List<Checker> checkers() {
         return List.of();
     }
@@ -32,7 +35,9 @@ public interface SystemRun {
      */
     default void settle(Simulation simulation) {}
 
-    /** Whether the system supports {@code cluster.initial-leader}: all nodes agree on a leader from the start. */
+    /**
+     * Returns whether the system supports {@code cluster.initial-leader}: all nodes agree on a leader from the start.
+     */
     default boolean beginsAgreed() {
         return false;
     }
@@ -43,50 +48,66 @@ public interface SystemRun {
      */
     default void workload(Simulation simulation) {}
 
-    /** The view of the leaders that the run uses: one that the system shares, or a new one. */
+    /**
+     * Returns the leader view for this run. A system that queries the view itself returns its own instance; the default
+     * is a new one.
+     */
     default LeaderView leaderView() {
         return new LeaderView();
     }
 
-    /** The present leader, for faults that hit the leader; empty if there is none or it is not clear. */
+    /** Returns the present leader, for faults that hit the leader; empty if there is none or it is not clear. */
     default Optional<NodeId> leader(World world) {
         return Optional.ofNullable(leaderView().leader(world));
     }
 
     /**
-     * The assumptions under which each election property is claimed; a property that is not listed is never claimed.
-     * Other properties are always claimed. Empty if all are, under all conditions.
+     * Returns the election properties that the system guarantees, each with the assumptions that it needs. An election
+     * property that is not listed is not guaranteed; all other properties always are. An empty result means that every
+     * property is guaranteed unconditionally.
      */
     default Optional<Map<String, Set<Assumption>>> claims() {
         return Optional.empty();
     }
 
-    /** Whether all its algorithms say whom they suspect: without that, no false suspicion can be counted. */
+    /**
+     * Returns whether the system's algorithms publish their suspicions. False suspicions can be counted only if they
+     * do.
+     */
     default boolean namesSuspects() {
         return true;
     }
 
-    /** Whether the members can change while the cluster runs. */
+    /** Returns whether the members can change while the cluster runs. */
     default boolean changesMembers() {
         return false;
     }
 
-    /** The voters that the cluster has, or will have after the last change. Called only if it {@link #changesMembers}. */
+    /**
+     * Returns the voters that the cluster has, or will have after the last change. Called only if it
+     * {@link #changesMembers}.
+     */
     default List<NodeId> voters(World world) {
         return world.nodes();
     }
 
-    /** Whether this node was the only voter before a change of the members. */
+    /** Returns whether this node was the only voter before a change of the members. */
     default boolean wasOnlyVoter(NodeId node) {
         return false;
     }
 
-    /** Whether this running node, whose disk was lost or restored, has learnt from its peers what it needs to vote. */
+    /**
+     * Returns whether this running node, whose disk was lost or restored, has learnt from its peers what it needs to
+     * vote.
+     */
     default boolean hasRegainedVote(NodeId node, World world) {
         return true;
     }
 
-    /** Gives the running cluster these voters; returns at once. Called only if it {@link #changesMembers}. */
+    /**
+     * Starts to change the voters of the running cluster, and returns at once. Called only if {@link #changesMembers}
+     * is true.
+     */
     default void changeMembers(Simulation simulation, List<NodeId> voters) {}
 
     /** Deletes the lease record that this node keeps. */
@@ -96,33 +117,35 @@ public interface SystemRun {
                         + "; it needs the algorithm \"database\", and its target must be the last node, which simulates the database");
     }
 
-    /** The time after the last fault within which all nodes agree on a leader; 0 if that is not claimed. */
+    /** Returns the time after the last fault within which all nodes agree on a leader; 0 if that is not claimed. */
     default long agreedWithinNanos() {
         return 0;
     }
 
-    /** Whether the kernels support an oracle as failure detector ({@code cluster.detector}). */
+    /** Returns whether the kernels support an oracle as failure detector ({@code cluster.detector}). */
     default boolean takesDetector() {
         return false;
     }
 
-    /** Whether a node starts an election when the scenario says {@code elect}. */
+    /** Returns whether a node starts an election when the scenario says {@code elect}. */
     default boolean electsOnRequest() {
         return false;
     }
 
-    /** The purpose of a message type. */
+    /** Returns the purpose of a message type. */
     default Purpose purpose(String messageType) {
         return Purpose.ELECTION;
     }
 
-    /** Whether the explanation of a violation only counts the messages of this type, instead of describing each. */
+    /**
+     * Returns whether the explanation of a violation only counts the messages of this type, instead of describing each.
+     */
     default boolean isRoutine(String messageType) {
         return purpose(messageType) == Purpose.LIVENESS;
     }
 
     /**
-     * The figures that this system adds to the report at the end: {@code finalLeader}, {@code leaders},
+     * Returns the figures that this system adds to the report at the end: {@code finalLeader}, {@code leaders},
      * {@code electedAtMillis} and so on. Values are numbers, texts, booleans, null, lists and sorted maps of these.
      */
     default Map<String, Object> report(World world) {

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * A system that can be simulated. {@link ServiceLoader} finds it: a module names its own in {@code
- * META-INF/services/dev.regente.sim.run.SystemUnderTest}, test classes too.
+ * A system that can be simulated. {@link ServiceLoader} finds it: a module, including its tests, lists its
+ * implementations in {@code META-INF/services/dev.regente.sim.run.SystemUnderTest}.
  */
 public interface SystemUnderTest {
 
-    /** The name in a scenario, after {@code system:}; in lower case with hyphens. */
+    /** Returns the name in a scenario, after {@code system:}; in lower case with hyphens. */
     String name();
 
-    /** A description in one line, for {@code sim list}. */
+    /** Returns a description in one line, for {@code sim list}. */
     String description();
 
     /**
@@ -26,12 +26,15 @@ public interface SystemUnderTest {
      */
     SystemRun open(Scenario scenario);
 
-    /** Whether this cluster can be shown with ids from 0: its messages and states name nodes only as such. */
+    /**
+     * Returns whether this cluster supports node ids from 0. That requires that node ids in its messages and states can
+     * be recognized, so that they can be relabelled for display.
+     */
     default boolean countsFromZero(Scenario.Cluster cluster) {
         return false;
     }
 
-    /** All systems on the class path, by name. */
+    /** Returns all systems on the class path, by name. */
     static List<SystemUnderTest> all() {
         List<SystemUnderTest> found = new ArrayList<>();
         ServiceLoader.load(SystemUnderTest.class).forEach(found::add);
@@ -39,7 +42,7 @@ public interface SystemUnderTest {
         return List.copyOf(found);
     }
 
-    /** The system with this name. */
+    /** Returns the system with this name. */
     static SystemUnderTest named(String name) {
         List<SystemUnderTest> all = all();
         return all.stream()

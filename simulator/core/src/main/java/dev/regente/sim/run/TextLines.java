@@ -7,12 +7,12 @@ public final class TextLines {
     private final List<String> lines;
     private int next;
 
-    /** Begins with the first line. */
+    /** Creates a reader that is positioned before the first line. */
     public TextLines(List<String> lines) {
         this.lines = List.copyOf(lines);
     }
 
-    /** Whether the next line begins with this key. */
+    /** Returns whether the next line begins with this key. */
     public boolean follows(String key) {
         return next < lines.size() && (lines.get(next) + " ").startsWith(key + " ");
     }

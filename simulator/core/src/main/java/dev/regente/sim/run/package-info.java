@@ -1,5 +1,6 @@
 /**
- * Runs scenarios. Has the systems that can be simulated, recorded runs as files, and the entry point for tests of other
- * modules.
+ * Runs scenarios: applies their faults, checks their expectations, and records runs in files. {@code ScenarioRun} is
+ * the entry point, also for tests in other modules, and {@code SystemUnderTest} is the interface for a new simulated
+ * system.
  */
 package dev.regente.sim.run;

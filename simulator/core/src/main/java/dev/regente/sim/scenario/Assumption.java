@@ -3,19 +3,23 @@ package dev.regente.sim.scenario;
 import java.util.Locale;
 
 /**
- * An assumption under which an algorithm claims a property. A run records when each assumption is first broken. From
- * then on, a violation of a property that needs it is a finding and no failure.
+ * An assumption about the environment that an algorithm needs in order to guarantee a property. A run records when each
+ * assumption is first broken. From then on, a violation of a property that needs it is reported as a finding and does
+ * not fail the run.
  */
 public enum Assumption {
     /** No process ends. */
     NO_CRASH,
     /** A process that has ended stays down. */
     NO_RESTART,
-    /** Records that were reported durable are found again, unless the disk is replaced. */
+    /** Writes that were reported as durable are still there after a restart, unless the disk is replaced. */
     HONEST_DISK,
     /** No disk is lost or replaced. */
     NO_DISK_LOSS,
-    /** No majority of the voters has lost its disks at a time, and the only records left are not those of repeated restores. */
+    /**
+     * A majority of the voters never loses its disks at the same time. Also, if every voter has an old or empty disk,
+     * each was restored from a backup only once.
+     */
     MAJORITY_OF_DISKS,
     /** No message is lost: by the network, a cut link or damage. */
     NO_LOSS,
@@ -27,7 +31,7 @@ public enum Assumption {
     SYNCHRONY,
     /** Links and disks are as quick as the guarantee L1 requires, except for one message or write in a hundred. */
     ANSWERS_IN_TIME,
-    /** No fault picks single messages, or clogs or slows a link. */
+    /** No fault targets individual messages, or clogs or slows a link. */
     NO_MESSAGE_FAULTS,
     /** Clocks run within the bound on drift that the cluster is configured with. */
     CLOCK_BOUND,
@@ -40,7 +44,7 @@ public enum Assumption {
     /** No rule of the algorithm is left out. */
     ALL_RULES;
 
-    /** The name as in the documents. */
+    /** Returns the name that the documentation uses, such as {@code no-loss}. */
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

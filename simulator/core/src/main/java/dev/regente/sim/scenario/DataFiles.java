@@ -3,14 +3,17 @@ package dev.regente.sim.scenario;
 import dev.regente.sim.core.Topology;
 import java.util.List;
 
-/** Reads the files that a scenario names. Their content becomes part of the scenario. */
+/**
+ * Reads the data files that a scenario refers to, such as measured latencies. Their content is copied into the
+ * scenario.
+ */
 public interface DataFiles {
 
     /**
      * Reads measured durations, in nanoseconds.
      *
      * @param column the name or number of the column; null if there is only one
-     * @param unit the unit of the numbers; null if the file has it
+     * @param unit the unit of the numbers; null if the file states the unit
      * @throws ScenarioException if there are none; the message names file and line
      */
     List<Long> times(String file, String column, String unit);

@@ -3,9 +3,10 @@ package dev.regente.sim.scenario;
 import dev.regente.sim.core.FailureDetector;
 
 /**
- * The failure detector of a cluster, after Chandra and Toueg.
+ * The kind of failure detector that a scenario selects in {@code cluster.detector}, in the classification of Chandra
+ * and Toueg.
  *
- * @param accurateFromNanos for {@code EVENTUALLY_PERFECT} the moment from which on it suspects no running process;
+ * @param accurateFromNanos for {@code EVENTUALLY_PERFECT} the time after which it never suspects a running process;
  *     otherwise 0
  */
 public record Detector(Kind kind, long accurateFromNanos) {
@@ -16,7 +17,7 @@ public record Detector(Kind kind, long accurateFromNanos) {
         TIMEOUT,
         /** Reports every crash within the timeout, and is never wrong. */
         PERFECT,
-        /** Is perfect from some moment on; before it also suspects running processes. */
+        /** May suspect running processes until a given time, and is perfect afterwards. */
         EVENTUALLY_PERFECT
     }
 
@@ -25,18 +26,18 @@ public record Detector(Kind kind, long accurateFromNanos) {
     /** The perfect failure detector. */
     public static final Detector PERFECT = new Detector(Kind.PERFECT, 0);
 
-    /** A failure detector that is perfect from this moment on. */
+    /** Returns a failure detector that is perfect from this moment on. */
     public static Detector eventuallyPerfect(long fromNanos) {
         return new Detector(Kind.EVENTUALLY_PERFECT, fromNanos);
     }
 
-    /** Whether an oracle reports crashes, instead of silence and connections. */
+    /** Returns whether an oracle reports crashes, instead of silence and connections. */
     public boolean oracle() {
         return kind != Kind.TIMEOUT;
     }
 
     /** Converts to the engine's failure detector. */
-    public FailureDetector inEngine(long timeoutNanos) {
+    public FailureDetector toFailureDetector(long timeoutNanos) {
         return oracle() ? new FailureDetector(true, timeoutNanos, accurateFromNanos) : FailureDetector.CONNECTIONS;
     }
 }

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The expected results of a scenario.
+ * The {@code expect} section of a scenario: what must hold during a run.
  *
- * @param goals for every safety level
+ * @param goals the goals that apply at every safety level
  * @param byLevel more goals, by safety level
  */
 public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
@@ -17,7 +17,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
     public static final Expect NOTHING = new Expect(Goals.NONE, new TreeMap<>());
 
     /**
-     * Goals of several kinds.
+     * A set of goals, grouped by when they must be true.
      *
      * @param always true after every event
      * @param eventually true at some moment, at most this long after the last fault
@@ -63,7 +63,7 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
             return all;
         }
 
-        /** The nodes that these goals name. */
+        /** Returns the nodes that these goals name. */
         List<NodeId> named() {
             List<NodeId> named = new ArrayList<>();
             always.forEach(each -> named.addAll(each.named()));
@@ -95,7 +95,9 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         }
     }
 
-    /** At this moment this node leads and no other; with null, none does. */
+    /**
+     * Requires that at this time the given node is the only leader, or that there is no leader if {@code node} is null.
+     */
     public record LeaderAt(long atNanos, NodeId node) {
         @Override
         public String toString() {
@@ -116,12 +118,12 @@ public record Expect(Goals goals, SortedMap<String, Goals> byLevel) {
         byLevel = new TreeMap<>(byLevel);
     }
 
-    /** All goals for this safety level. */
+    /** Returns all goals for this safety level. */
     public Goals at(String safety) {
         return goals.and(byLevel.getOrDefault(safety, Goals.NONE));
     }
 
-    /** The nodes that the expectations name. */
+    /** Returns the nodes that the expectations name. */
     public List<NodeId> named() {
         List<NodeId> named = new ArrayList<>(goals.named());
         byLevel.values().forEach(level -> named.addAll(level.named()));

@@ -7,57 +7,57 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The keys under {@code expect}. */
+/** Defines how the {@code expect} section of a scenario file is read and written. */
 final class ExpectFormat {
-    private static final Form<Expect.LeadsTo> LEADS_TO = Block.of(
+    private static final ValueFormat<Expect.LeadsTo> LEADS_TO = BlockFormat.of(
                     "leads-to",
                     Expect.LeadsTo::new,
-                    Key.needed("from", Forms.PROPERTY, Expect.LeadsTo::from),
-                    Key.needed("to", Forms.PROPERTY, Expect.LeadsTo::to),
-                    Key.needed("within", Forms.DURATION, Expect.LeadsTo::withinNanos))
+                    KeyFormat.required("from", ValueFormats.PROPERTY, Expect.LeadsTo::from),
+                    KeyFormat.required("to", ValueFormats.PROPERTY, Expect.LeadsTo::to),
+                    KeyFormat.required("within", ValueFormats.DURATION, Expect.LeadsTo::withinNanos))
             .inBraces();
-    private static final Form<List<Expect.Eventually>> EVENTUALLY = Form.entries(
-            Forms.PROPERTY,
-            Forms.DURATION,
+    private static final ValueFormat<List<Expect.Eventually>> EVENTUALLY = ValueFormat.entries(
+            ValueFormats.PROPERTY,
+            ValueFormats.DURATION,
             Expect.Eventually::new,
             Expect.Eventually::what,
             Expect.Eventually::withinNanos);
-    private static final Form<List<Expect.LeaderAt>> LEADER_AT = Form.entries(
-            Forms.TIME,
-            Forms.ID.or("none", null),
+    private static final ValueFormat<List<Expect.LeaderAt>> LEADER_AT = ValueFormat.entries(
+            ValueFormats.TIME,
+            ValueFormats.ID.or("none", null),
             Expect.LeaderAt::new,
             Expect.LeaderAt::atNanos,
             Expect.LeaderAt::node);
-    private static final Form<List<Map.Entry<Long, List<Proposition>>>> HOLDS_AT = Form.entries(
-                    Forms.TIME, Forms.PROPERTIES, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
+    private static final ValueFormat<List<Map.Entry<Long, List<Proposition>>>> HOLDS_AT = ValueFormat.entries(
+                    ValueFormats.TIME, ValueFormats.PROPERTIES, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
             .writtenAs(all -> all.stream()
                     .map(each -> "\n" + Units.duration(each.getKey()) + ": "
-                            + Forms.PROPERTIES.write().apply(each.getValue()))
+                            + ValueFormats.PROPERTIES.write().apply(each.getValue()))
                     .collect(Collectors.joining()));
 
-    private static final Block<Expect.Goals> GOALS = new Block<>(
+    private static final BlockFormat<Expect.Goals> GOALS = new BlockFormat<>(
             "expect",
             v -> new Expect.Goals(v.next(), v.next(), v.next(), v.next(), v.next(), holdsAt(v.next())),
             List.of(
-                    Key.optional("always", Forms.PROPERTIES, List.of(), Expect.Goals::always),
-                    Key.optional("eventually", EVENTUALLY, List.of(), Expect.Goals::eventually),
-                    Key.optional("leads-to", LEADS_TO.lines(), List.of(), Expect.Goals::leadsTo),
-                    Key.optional("sometimes", Forms.PROPERTIES, List.of(), Expect.Goals::sometimes),
-                    Key.optional("leader-at", LEADER_AT, List.of(), Expect.Goals::leaderAt),
-                    Key.optional("holds-at", HOLDS_AT, List.of(), ExpectFormat::byMoment)));
+                    KeyFormat.optional("always", ValueFormats.PROPERTIES, List.of(), Expect.Goals::always),
+                    KeyFormat.optional("eventually", EVENTUALLY, List.of(), Expect.Goals::eventually),
+                    KeyFormat.optional("leads-to", LEADS_TO.lines(), List.of(), Expect.Goals::leadsTo),
+                    KeyFormat.optional("sometimes", ValueFormats.PROPERTIES, List.of(), Expect.Goals::sometimes),
+                    KeyFormat.optional("leader-at", LEADER_AT, List.of(), Expect.Goals::leaderAt),
+                    KeyFormat.optional("holds-at", HOLDS_AT, List.of(), ExpectFormat::byMoment)));
 
-    /** The goals for all safety levels, and more goals for each. */
-    static final Form<Expect> EXPECT = expect().inLines();
+    /** The whole section: goals for all safety levels, and optional further goals for each level. */
+    static final ValueFormat<Expect> EXPECT = expect().inLines();
 
     private ExpectFormat() {}
 
-    private static Block<Expect> expect() {
+    private static BlockFormat<Expect> expect() {
         List<String> levels = List.of("classic", "leased", "tokens");
-        List<Key<? super Expect, ?>> keys = new ArrayList<>();
+        List<KeyFormat<? super Expect, ?>> keys = new ArrayList<>();
         GOALS.keys().forEach(key -> keys.add(key.in(Expect::goals)));
-        levels.forEach(level -> keys.add(Key.<Expect, Expect.Goals>optional(
+        levels.forEach(level -> keys.add(KeyFormat.<Expect, Expect.Goals>optional(
                 level, GOALS.inLines(), null, expect -> expect.byLevel().get(level))));
-        return new Block<>(
+        return new BlockFormat<>(
                 "expect",
                 v -> {
                     Expect.Goals goals = GOALS.create().apply(v);

@@ -9,32 +9,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A fault or repair of a scenario: at a moment of virtual time, when a condition comes true, or repeatedly at random.
+ * A fault or repair that a scenario injects into a run: at a given virtual time, when a condition comes true, or
+ * repeatedly at random.
  *
  * <p>Common components: {@code target} selects the nodes, {@code links} the links; {@code forNanos} is the duration, 0
  * for a fault that does not end by itself.
  */
 public sealed interface Fault {
 
-    /** The moment in nanoseconds; inside a {@link When}, the delay after its condition came true. */
+    /** Returns the moment in nanoseconds; inside a {@link When}, the delay after its condition came true. */
     long atNanos();
 
-    /** The duration; 0 for a momentary fault and for one that does not end by itself. */
+    /** Returns the duration; 0 for a momentary fault and for one that does not end by itself. */
     default long forNanos() {
         return 0;
     }
 
-    /** The nodes that it hits; null for a fault of links. */
+    /** Returns the nodes that the fault affects; null for a fault of links. */
     default Target target() {
         return null;
     }
 
-    /** The links that it hits; null for a fault of nodes. */
+    /** Returns the links that the fault affects; null for a fault of nodes. */
     default LinkPattern links() {
         return null;
     }
 
-    /** The end, as far as it is known before the run; {@link #atNanos} if the fault does not end by itself. */
+    /** Returns the end, as far as it is known before the run; {@link #atNanos} if the fault does not end by itself. */
     default long endNanos() {
         return atNanos() + forNanos();
     }
@@ -44,7 +45,7 @@ public sealed interface Fault {
         return FaultFormat.write(this);
     }
 
-    /** The nodes that it names. */
+    /** Returns the nodes that the fault names explicitly. */
     default List<NodeId> named() {
         List<NodeId> named = new ArrayList<>();
         if (target() instanceof Target.Ids hit) {
@@ -91,10 +92,11 @@ public sealed interface Fault {
     record Wipe(long atNanos, Target target) implements Fault {}
 
     /**
-     * Disks are replaced by older copies of themselves, as from a backup. Running processes end before, and restart.
+     * Disks are replaced by older copies of themselves, as from a backup. A running process is stopped first and
+     * restarted afterwards.
      *
      * @param agoNanos the age of the copies
-     * @param silent whether nothing on the machine shows that the disk is a copy
+     * @param silent whether the node cannot detect that its disk was restored
      */
     record Restore(long atNanos, Target target, long agoNanos, boolean silent) implements Fault {}
 
@@ -107,12 +109,12 @@ public sealed interface Fault {
     /** Processes take this long for every event. */
     record SlowNode(long atNanos, Target target, long byNanos, long forNanos) implements Fault {}
 
-    /** Something fails and works again, repeatedly; it works at the end. */
+    /** A node or link fails and recovers repeatedly, and is working at the end. */
     sealed interface Flap extends Fault {
-        /** How long it works. */
+        /** Returns the length of each working period. */
         long upNanos();
 
-        /** How long it fails. */
+        /** Returns the length of each failed period. */
         long downNanos();
     }
 
@@ -125,7 +127,10 @@ public sealed interface Fault {
     /** Every fsync of the process fails, until a restart. */
     record FailDisk(long atNanos, Target target) implements Fault {}
 
-    /** The lease record on this node is deleted, as a Kubernetes Lease can be. Its highest token survives, and its holder is unknown. */
+    /**
+     * The lease record on this node is deleted, as a Kubernetes Lease can be. Its highest token survives, and its
+     * holder is unknown.
+     */
     record DeleteRecord(long atNanos, Target target) implements Fault {}
 
     /** Clocks are set forward. */
@@ -135,7 +140,7 @@ public sealed interface Fault {
     record DriftClock(long atNanos, Target target, long byPpb) implements Fault {}
 
     /**
-     * No message passes between different groups.
+     * A network partition: no message passes between different groups.
      *
      * @param healNanos the moment at which it ends (not a duration); 0 for never
      * @param silent whether all connections stay open; otherwise each end may see its connection close
@@ -183,11 +188,11 @@ public sealed interface Fault {
     record FlapLink(long atNanos, LinkPattern links, long upNanos, long downNanos, long forNanos) implements Flap {}
 
     /**
-     * An operator gives the cluster these voters, one after the other, while it runs. At the moment 0 they are the voters of the settings,
-     * and the other nodes observe until they are among the voters.
+     * An operator changes the voters of the running cluster to these, one node at a time. At time 0 it sets the
+     * initially configured voters instead; the other nodes are observers until they become voters.
      */
     record Members(long atNanos, List<NodeId> voters) implements Fault {
-        /** Refuses an empty cluster. */
+        /** Rejects an empty list of voters. */
         public Members {
             voters = List.copyOf(voters);
             if (voters.isEmpty()) {
@@ -210,7 +215,7 @@ public sealed interface Fault {
     /** Messages on these links are delayed. */
     record SlowLink(long atNanos, LinkPattern links, long byNanos, long forNanos) implements Fault {}
 
-    /** What happens to a message that was picked. */
+    /** What a {@link Match} does to a matching message. */
     enum Action {
         DROP,
         DELAY,
@@ -220,9 +225,10 @@ public sealed interface Fault {
     }
 
     /**
-     * Picks single messages, counted from this moment on.
+     * Drops, delays, duplicates, holds or corrupts the messages that match a pattern, counted from the time of the
+     * fault.
      *
-     * @param nth the matching message to pick, from 1; 0 for all
+     * @param nth which matching message is affected, from 1; 0 for all
      * @param byNanos the delay, for {@code DELAY}
      */
     record Match(long atNanos, MessagePattern messages, int nth, Action action, long byNanos, long forNanos)
@@ -233,7 +239,7 @@ public sealed interface Fault {
         }
     }
 
-    /** Ends the holds of these messages, and delivers them. */
+    /** Delivers the messages that a {@link Match} with the same pattern holds back, and ends that fault. */
     record Release(long atNanos, MessagePattern messages) implements Fault {
         @Override
         public LinkPattern links() {
@@ -246,7 +252,7 @@ public sealed interface Fault {
      *
      * @param what the condition
      * @param nth how many times it must come true, from 1
-     * @param then the fault; its moment counts from then on
+     * @param then the fault; its time is the delay after the condition becomes true
      */
     record When(Proposition what, int nth, Fault then) implements Fault {
         @Override
@@ -263,7 +269,8 @@ public sealed interface Fault {
     }
 
     /**
-     * A fault at a moment that each run draws: a fixed one would always hit the same phase of the heartbeats.
+     * A fault at a random time within a range. A fixed time would always fall on the same point of the heartbeat
+     * interval.
      *
      * @param then the fault; its own moment is 0
      */
@@ -324,7 +331,7 @@ public sealed interface Fault {
      * @param interval the time between two faults
      * @param pick the kinds, with their weights
      * @param lasting the duration of a fault
-     * @param swarm whether each run leaves out some of the kinds, drawn
+     * @param swarm whether each run leaves out a random subset of the kinds
      * @param untilNanos the end, when all is healed
      */
     record Every(

@@ -14,85 +14,95 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The keys of faults. A fault is a map on one line: its moment, its kind with what it hits, and options. */
+/**
+ * Defines how the {@code faults} of a scenario file are read and written. A fault is a one-line map with a time, an
+ * action with its target, and options, such as <code>{ at: 5s, crash: leader, for: 2s }</code>.
+ */
 final class FaultFormat {
-    private static final Latency SOME_SECONDS = new Latency.Uniform(100_000_000, 3_000_000_000L);
+    private static final Latency DEFAULT_DURATION = new Latency.Uniform(100_000_000, 3_000_000_000L);
 
     /** Words that textbooks and other tools use for an action, each with the key to suggest in the error message. */
     private static final Map<String, String> SYNONYMS =
             Map.of("recover", "restart", "revive", "restart", "kill", "crash", "stop", "crash");
 
-    private static final Form<Target> TARGET = Forms.ID
+    private static final ValueFormat<Target> TARGET = ValueFormats.ID
             .oneOrMore()
             .<Target>as(Target.Ids::new, target -> ((Target.Ids) target).ids())
             .writtenAs(Target::toString)
             .or("leader", Target.Then.LEADER)
             .or("random", Target.Then.RANDOM)
             .or("all", Target.Then.ALL)
-            .orSay("the target of a fault must be a node id, a list of ids, leader, random or all; not \"{}\"")
+            .withErrorMessage(
+                    "the target of a fault must be a node id, a list of ids, leader, random or all; not \"{}\"")
             .named("target");
-    private static final Form<LinkPattern> LINK = Form.of(
+    private static final ValueFormat<LinkPattern> LINK = ValueFormat.of(
                     "3->4",
                     LinkPattern::parse,
                     LinkPattern::toString,
                     "{'type': 'string', 'pattern': '^([0-9]+|any) *(->|--) *([0-9]+|any)$'}")
             .named("link");
-    private static final Form<MessagePattern> MESSAGE = Form.of(
+    private static final ValueFormat<MessagePattern> MESSAGE = ValueFormat.of(
                     "COORDINATOR 5->2",
                     MessagePattern::parse,
                     MessagePattern::toString,
                     "{'type': 'string', 'pattern': '^[A-Za-z][A-Za-z0-9-]*( +([0-9]+|any) *(->|--) *([0-9]+|any))?$'}")
             .named("message");
-    /** A link or nodes. */
-    private static final Form<Object> FLAPPING = new Form<>(
+    /** The target of {@code flap}, which is either a link or nodes. */
+    private static final ValueFormat<Object> FLAPPING = new ValueFormat<>(
             "3->4",
             tree -> (!tree.isList() && tree.text().contains("-") ? LINK : TARGET)
                     .read()
                     .apply(tree),
             Object::toString,
-            () -> Form.anyOf(LINK.schema(), TARGET.schema()));
+            () -> ValueFormat.anyOf(LINK.schema(), TARGET.schema()));
 
-    private static final Form<Long> AGE = Form.text(
+    private static final ValueFormat<Long> AGE = ValueFormat.text(
                     "30s ago",
                     "[0-9.]+(ns|us|ms|s|m|h) +ago",
                     "the age of the restored copy must be written like 30s ago, not \"{}\"")
-            .as(text -> Forms.positiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
-    private static final Form<Long> RATE = Form.text(
+            .as(text -> ValueFormats.positiveNanos(text.split(" ")[0]), nanos -> Units.duration(nanos) + " ago");
+    private static final ValueFormat<Long> RATE = ValueFormat.text(
                     "-5%", "-?[0-9.]+(%|ppm|ppb)|0", "the clock drift must be between -50% and 50%, not \"{}\"")
-            .as(FaultFormat::rate, ppb -> (ppb < 0 ? "-" : "") + Units.share(Math.abs(ppb)));
-    private static final Form<String> TREATMENT = Form.text(
+            .as(FaultFormat::parseDrift, ppb -> (ppb < 0 ? "-" : "") + Units.share(Math.abs(ppb)));
+    private static final ValueFormat<String> MESSAGE_ACTION = ValueFormat.text(
             "drop",
             "drop|duplicate|corrupt|hold|delay +[0-9.]+(ns|us|ms|s|m|h)",
             "\"do\" must be drop, duplicate, corrupt, hold or a delay like delay 50ms; not \"{}\"");
-    private static final Form<String> EVERYTHING = Form.text(
+    private static final ValueFormat<String> EVERYTHING = ValueFormat.text(
             "all",
             "all",
             "as a fault of its own, heal accepts only \"all\", which ends every partition and cut; to end a single one, add a duration like for: 5s to that fault");
 
     private static final String CHAOS_KINDS =
             Stream.of(Fault.Chaos.values()).map(Object::toString).collect(Collectors.joining("|"));
-    private static final Form<Fault.Chaos> CHAOS = Form.text(
+    private static final ValueFormat<Fault.Chaos> CHAOS = ValueFormat.text(
                     "crash-restart",
                     CHAOS_KINDS,
                     "unknown key \"{}\" (known here: " + CHAOS_KINDS.replace("|", ", ") + ")")
-            .as(text -> Fault.Chaos.valueOf(constant(text)), Object::toString);
-    private static final Form<SortedMap<Fault.Chaos, Integer>> WEIGHTS = Form.entries(
-                    CHAOS, Forms.COUNT, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
+            .as(text -> Fault.Chaos.valueOf(toConstantName(text)), Object::toString);
+    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> WEIGHTS = ValueFormat.entries(
+                    CHAOS, ValueFormats.COUNT, Map::entry, Map.Entry::getKey, Map.Entry::getValue)
             .as(FaultFormat::weights, weights -> List.copyOf(weights.entrySet()));
-    private static final Form<SortedMap<Fault.Chaos, Integer>> PICK = WEIGHTS.or(
+    private static final ValueFormat<SortedMap<Fault.Chaos, Integer>> PICK = WEIGHTS.or(
                     "all",
                     weights(Stream.of(Fault.Chaos.values())
                             .map(kind -> Map.entry(kind, 1))
                             .toList()))
             .writtenAs(WEIGHTS.write())
-            .orSay("pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
+            .withErrorMessage(
+                    "pick must be all, or fault kinds with weights like { crash-restart: 3, isolate-one: 1 }");
 
-    private static final Key<Fault, Long> AT = Key.written("at", Forms.TIME, 0L, Fault::atNanos);
-    private static final Key<Fault, Long> FOR = Key.optional("for", Forms.DURATION, 0L, Fault::forNanos);
-    private static final Key<Fault, Long> FOR_NEEDED = Key.needed("for", Forms.DURATION, Fault::forNanos);
+    private static final KeyFormat<Fault, Long> AT = KeyFormat.written("at", ValueFormats.TIME, 0L, Fault::atNanos);
+    private static final KeyFormat<Fault, Long> FOR =
+            KeyFormat.optional("for", ValueFormats.DURATION, 0L, Fault::forNanos);
+    private static final KeyFormat<Fault, Long> FOR_REQUIRED =
+            KeyFormat.required("for", ValueFormats.DURATION, Fault::forNanos);
 
-    /** A kind of fault. Its second key, after the moment, names it and says what it hits. */
-    private record Kind<F extends Fault>(Class<F> type, Block<F> block) {
+    /**
+     * The format of one kind of fault. Its first key is the time; its second key is the action, whose value is the
+     * target.
+     */
+    private record Kind<F extends Fault>(Class<F> type, BlockFormat<F> block) {
         String name() {
             return block.names().get(1);
         }
@@ -108,28 +118,31 @@ final class FaultFormat {
                     Fault.Restart.class,
                     FaultFormat::restart,
                     nodes("restart"),
-                    Key.optional("as", Forms.ID, null, Fault.Restart::as)),
+                    KeyFormat.optional("as", ValueFormats.ID, null, Fault.Restart::as)),
             kind(Fault.Elect.class, Fault.Elect::new, nodes("elect")),
             kind(Fault.Wipe.class, Fault.Wipe::new, nodes("wipe")),
             kind(
                     Fault.Restore.class,
                     Fault.Restore::new,
                     nodes("restore"),
-                    Key.needed("to", AGE, Fault.Restore::agoNanos),
+                    KeyFormat.required("to", AGE, Fault.Restore::agoNanos),
                     silent(Fault.Restore::silent)),
-            kind(Fault.Pause.class, Fault.Pause::new, nodes("pause"), FOR_NEEDED),
-            kind(Fault.Suspend.class, Fault.Suspend::new, nodes("suspend"), FOR_NEEDED),
+            kind(Fault.Pause.class, Fault.Pause::new, nodes("pause"), FOR_REQUIRED),
+            kind(Fault.Suspend.class, Fault.Suspend::new, nodes("suspend"), FOR_REQUIRED),
             kind(Fault.SlowNode.class, Fault.SlowNode::new, nodes("slow-node"), by(Fault.SlowNode::byNanos), FOR),
             new Kind<>(
                     Fault.Partition.class,
-                    new Block<Fault.Partition>(
+                    new BlockFormat<Fault.Partition>(
                             "fault",
                             v -> partition(v.next(), v.next(), v.next(), v.next(), v.next()),
                             List.of(
                                     AT,
-                                    Key.needed("partition", Forms.IDS.list(), Fault.Partition::groups),
-                                    Key.<Fault.Partition, Long>optional(
-                                            "heal", Forms.TIME, 0L, it -> it.forNanos() == 0 ? 0 : it.healNanos()),
+                                    KeyFormat.required("partition", ValueFormats.IDS.list(), Fault.Partition::groups),
+                                    KeyFormat.<Fault.Partition, Long>optional(
+                                            "heal",
+                                            ValueFormats.TIME,
+                                            0L,
+                                            it -> it.forNanos() == 0 ? 0 : it.healNanos()),
                                     FOR,
                                     silent(Fault.Partition::silent)))),
             kind(
@@ -138,21 +151,28 @@ final class FaultFormat {
                     links("cut"),
                     FOR,
                     silent(Fault.Cut::silent)),
-            kind(Fault.Members.class, Fault.Members::new, Key.needed("members", Forms.IDS, Fault.Members::voters)),
-            kind(Fault.Heal.class, (at, all) -> new Fault.Heal(at), Key.needed("heal", EVERYTHING, heal -> "all")),
-            kind(Fault.Clog.class, Fault.Clog::new, links("clog"), FOR_NEEDED),
+            kind(
+                    Fault.Members.class,
+                    Fault.Members::new,
+                    KeyFormat.required("members", ValueFormats.IDS, Fault.Members::voters)),
+            kind(
+                    Fault.Heal.class,
+                    (at, all) -> new Fault.Heal(at),
+                    KeyFormat.required("heal", EVERYTHING, heal -> "all")),
+            kind(Fault.Clog.class, Fault.Clog::new, links("clog"), FOR_REQUIRED),
             kind(Fault.SlowLink.class, Fault.SlowLink::new, links("slow-link"), by(Fault.SlowLink::byNanos), FOR),
             new Kind<>(
                     Fault.Flap.class,
-                    new Block<>(
+                    new BlockFormat<>(
                             "fault",
                             FaultFormat::flap,
                             List.of(
                                     AT,
-                                    Key.needed("flap", FLAPPING, it -> it.links() == null ? it.target() : it.links()),
-                                    Key.needed("up", Forms.DURATION, Fault.Flap::upNanos),
-                                    Key.needed("down", Forms.DURATION, Fault.Flap::downNanos),
-                                    FOR_NEEDED))),
+                                    KeyFormat.required(
+                                            "flap", FLAPPING, it -> it.links() == null ? it.target() : it.links()),
+                                    KeyFormat.required("up", ValueFormats.DURATION, Fault.Flap::upNanos),
+                                    KeyFormat.required("down", ValueFormats.DURATION, Fault.Flap::downNanos),
+                                    FOR_REQUIRED))),
             kind(Fault.SlowDisk.class, Fault.SlowDisk::new, nodes("slow-disk"), by(Fault.SlowDisk::byNanos), FOR),
             kind(Fault.FailDisk.class, Fault.FailDisk::new, nodes("fail-disk")),
             kind(Fault.DeleteRecord.class, Fault.DeleteRecord::new, nodes("delete-record")),
@@ -161,91 +181,99 @@ final class FaultFormat {
                     Fault.DriftClock.class,
                     Fault.DriftClock::new,
                     nodes("drift-clock"),
-                    Key.needed("by", RATE, Fault.DriftClock::byPpb)),
+                    KeyFormat.required("by", RATE, Fault.DriftClock::byPpb)),
             new Kind<>(
                     Fault.Match.class,
-                    new Block<>(
+                    new BlockFormat<>(
                             "fault",
                             FaultFormat::match,
                             List.of(
                                     AT,
-                                    Key.needed("match", MESSAGE, Fault.Match::messages),
-                                    Key.optional("nth", Forms.COUNT, 0, Fault.Match::nth),
-                                    Key.needed("do", TREATMENT, FaultFormat::treatment),
+                                    KeyFormat.required("match", MESSAGE, Fault.Match::messages),
+                                    KeyFormat.optional("nth", ValueFormats.COUNT, 0, Fault.Match::nth),
+                                    KeyFormat.required("do", MESSAGE_ACTION, FaultFormat::formatAction),
                                     FOR))),
-            kind(Fault.Release.class, Fault.Release::new, Key.needed("release", MESSAGE, Fault.Release::messages)),
+            kind(
+                    Fault.Release.class,
+                    Fault.Release::new,
+                    KeyFormat.required("release", MESSAGE, Fault.Release::messages)),
             new Kind<>(
                     Fault.Every.class,
-                    new Block<>(
+                    new BlockFormat<>(
                             "fault",
                             FaultFormat::every,
                             List.of(
                                     AT,
-                                    Key.needed("every", Forms.LATENCY, Fault.Every::interval),
-                                    Key.needed("pick", PICK, Fault.Every::pick),
-                                    Key.written("lasting", Forms.LATENCY, SOME_SECONDS, Fault.Every::lasting),
-                                    Key.optional("swarm", Forms.YES_OR_NO, false, Fault.Every::swarm),
-                                    Key.needed("until", Forms.DURATION, Fault.Every::untilNanos)))));
+                                    KeyFormat.required("every", ValueFormats.LATENCY, Fault.Every::interval),
+                                    KeyFormat.required("pick", PICK, Fault.Every::pick),
+                                    KeyFormat.written(
+                                            "lasting", ValueFormats.LATENCY, DEFAULT_DURATION, Fault.Every::lasting),
+                                    KeyFormat.optional("swarm", ValueFormats.YES_OR_NO, false, Fault.Every::swarm),
+                                    KeyFormat.required("until", ValueFormats.DURATION, Fault.Every::untilNanos)))));
 
     /** The keys of the condition of a fault. */
-    private static final Block<Fault.When> WHEN = Block.of(
+    private static final BlockFormat<Fault.When> WHEN = BlockFormat.of(
             "fault",
             (what, times, after) -> new Fault.When(what, times, new Fault.Heal(after)),
-            Key.needed("when", Forms.PROPERTY, Fault.When::what),
-            Key.optional("times", Forms.COUNT, 1, Fault.When::nth),
-            Key.optional("after", Forms.TIME, 0L, when -> when.then().atNanos()));
+            KeyFormat.required("when", ValueFormats.PROPERTY, Fault.When::what),
+            KeyFormat.optional("times", ValueFormats.COUNT, 1, Fault.When::nth),
+            KeyFormat.optional(
+                    "after", ValueFormats.TIME, 0L, when -> when.then().atNanos()));
 
-    private static final Key<Fault.Drawn, Latency> DRAWN =
-            Key.needed("at", Forms.LATENCY, drawn -> new Latency.Uniform(drawn.fromNanos(), drawn.toNanos()));
+    private static final KeyFormat<Fault.Drawn, Latency> DRAWN = KeyFormat.required(
+            "at", ValueFormats.LATENCY, drawn -> new Latency.Uniform(drawn.fromNanos(), drawn.toNanos()));
 
-    static final Form<Fault> FAULT =
-            new Form<>("{ at: 5s, crash: leader }", FaultFormat::read, FaultFormat::write, () -> Block.schema(keys()));
+    static final ValueFormat<Fault> FAULT = new ValueFormat<>(
+            "{ at: 5s, crash: leader }", FaultFormat::read, FaultFormat::write, () -> BlockFormat.schema(keys()));
 
     private FaultFormat() {}
 
     private static <F extends Fault, A> Kind<F> kind(
-            Class<F> type, BiFunction<Long, A, F> create, Key<? super F, A> a) {
-        return new Kind<>(type, Block.of("fault", create, AT, a));
+            Class<F> type, BiFunction<Long, A, F> create, KeyFormat<? super F, A> a) {
+        return new Kind<>(type, BlockFormat.of("fault", create, AT, a));
     }
 
     private static <F extends Fault, A, B> Kind<F> kind(
-            Class<F> type, Block.Three<Long, A, B, F> create, Key<? super F, A> a, Key<? super F, B> b) {
-        return new Kind<>(type, Block.of("fault", create, AT, a, b));
+            Class<F> type,
+            BlockFormat.Factory3<Long, A, B, F> create,
+            KeyFormat<? super F, A> a,
+            KeyFormat<? super F, B> b) {
+        return new Kind<>(type, BlockFormat.of("fault", create, AT, a, b));
     }
 
     private static <F extends Fault, A, B, C> Kind<F> kind(
             Class<F> type,
-            Block.Four<Long, A, B, C, F> create,
-            Key<? super F, A> a,
-            Key<? super F, B> b,
-            Key<? super F, C> c) {
-        return new Kind<>(type, Block.of("fault", create, AT, a, b, c));
+            BlockFormat.Factory4<Long, A, B, C, F> create,
+            KeyFormat<? super F, A> a,
+            KeyFormat<? super F, B> b,
+            KeyFormat<? super F, C> c) {
+        return new Kind<>(type, BlockFormat.of("fault", create, AT, a, b, c));
     }
 
-    private static Key<Fault, Target> nodes(String name) {
-        return Key.needed(name, TARGET, Fault::target);
+    private static KeyFormat<Fault, Target> nodes(String name) {
+        return KeyFormat.required(name, TARGET, Fault::target);
     }
 
-    private static Key<Fault, LinkPattern> links(String name) {
-        return Key.needed(name, LINK, Fault::links);
+    private static KeyFormat<Fault, LinkPattern> links(String name) {
+        return KeyFormat.required(name, LINK, Fault::links);
     }
 
-    private static <F extends Fault> Key<F, Long> by(Function<F, Long> get) {
-        return Key.needed("by", Forms.DURATION, get);
+    private static <F extends Fault> KeyFormat<F, Long> by(Function<F, Long> get) {
+        return KeyFormat.required("by", ValueFormats.DURATION, get);
     }
 
-    private static <F extends Fault> Key<F, Boolean> silent(Function<F, Boolean> get) {
-        return Key.optional("silent", Forms.YES_OR_NO, false, get);
+    private static <F extends Fault> KeyFormat<F, Boolean> silent(Function<F, Boolean> get) {
+        return KeyFormat.optional("silent", ValueFormats.YES_OR_NO, false, get);
     }
 
-    /** Whether the numbers in the value of this key are nodes. */
+    /** Returns whether the numbers in the value of this key are node ids. */
     static boolean namesNodes(String key) {
         boolean isKind = KINDS.stream().anyMatch(kind -> kind.name().equals(key));
         return key.equals("as") || (isKind && !key.equals("heal") && !key.equals("every"));
     }
 
-    private static List<Key<?, ?>> keys() {
-        Stream<Key<?, ?>> ofBlocks =
+    private static List<KeyFormat<?, ?>> keys() {
+        Stream<KeyFormat<?, ?>> ofBlocks =
                 Stream.concat(Stream.of(WHEN), KINDS.stream().map(Kind::block)).flatMap(block -> block.keys().stream());
         return Stream.concat(ofBlocks, Stream.of(DRAWN)).toList();
     }
@@ -254,8 +282,8 @@ final class FaultFormat {
         if (!tree.isMap()) {
             throw tree.error("a fault must be written like { at: 5s, crash: leader }");
         }
-        tree.allowOnly(keys().stream().map(Key::name).distinct().sorted().toList(), SYNONYMS);
-        boolean partition = tree.has("partition"); // there, heal is the key of its end and not a fault of its own
+        tree.allowOnly(keys().stream().map(KeyFormat::name).distinct().sorted().toList(), SYNONYMS);
+        boolean partition = tree.has("partition"); // in a partition, "heal" is its end time and not an action
         List<Kind<?>> kinds = KINDS.stream()
                 .filter(kind ->
                         tree.has(kind.name()) && !(partition && kind.name().equals("heal")))
@@ -264,7 +292,7 @@ final class FaultFormat {
             throw tree.error("a fault must have exactly one of these actions: " + names(KINDS, ", ")
                     + (kinds.isEmpty() ? "" : "; this one has " + names(kinds, " and ")));
         }
-        Block<? extends Fault> block = kinds.get(0).block();
+        BlockFormat<? extends Fault> block = kinds.get(0).block();
         if (tree.has("at") && tree.get("at").isMap()) {
             if (!(DRAWN.read(tree, "fault") instanceof Latency.Uniform range)
                     || tree.has("every")
@@ -273,7 +301,7 @@ final class FaultFormat {
                         "a random start time must be written like at: { uniform: [10s, 11s] }, and cannot be combined with \"every\" or \"heal\"; to end the fault, give a duration like for: 5s");
             }
             return new Fault.Drawn(
-                    range.loNanos(), range.hiNanos(), block.read(tree.part(key -> !key.equals(DRAWN.name()))));
+                    range.loNanos(), range.hiNanos(), block.read(tree.filterKeys(key -> !key.equals(DRAWN.name()))));
         }
         if (!tree.has("when")) {
             if (tree.has("after") || tree.has("times")) {
@@ -294,8 +322,8 @@ final class FaultFormat {
         if (partition && tree.has("heal")) {
             throw tree.error("a partition with \"when\" cannot have \"heal\"; give a duration like for: 5s");
         }
-        Fault.When when = WHEN.read(tree.part(WHEN.names()::contains));
-        YamlTree then = tree.part(key -> !WHEN.names().contains(key));
+        Fault.When when = WHEN.read(tree.filterKeys(WHEN.names()::contains));
+        YamlTree then = tree.filterKeys(key -> !WHEN.names().contains(key));
         Fault fault = block.read(tree.has("after") ? then.with(List.of("at"), tree.get("after")) : then);
         return new Fault.When(when.what(), when.nth(), fault);
     }
@@ -359,7 +387,7 @@ final class FaultFormat {
         return new Fault.Partition(at, groups, lasting == 0 ? heal : at + lasting, silent);
     }
 
-    private static Fault.Flap flap(Block.Values v) {
+    private static Fault.Flap flap(BlockFormat.Values v) {
         long at = v.next();
         Object what = v.next();
         return what instanceof LinkPattern link
@@ -367,21 +395,21 @@ final class FaultFormat {
                 : new Fault.FlapNode(at, (Target) what, v.next(), v.next(), v.next());
     }
 
-    private static Fault.Match match(Block.Values v) {
+    private static Fault.Match match(BlockFormat.Values v) {
         long at = v.next();
         MessagePattern messages = v.next();
         int nth = v.next();
         String[] words = v.<String>next().split(" +");
-        long by = words.length == 1 ? 0 : Forms.positiveNanos(words[1]);
-        return new Fault.Match(at, messages, nth, Fault.Action.valueOf(constant(words[0])), by, v.next());
+        long by = words.length == 1 ? 0 : ValueFormats.positiveNanos(words[1]);
+        return new Fault.Match(at, messages, nth, Fault.Action.valueOf(toConstantName(words[0])), by, v.next());
     }
 
-    private static String treatment(Fault.Match match) {
+    private static String formatAction(Fault.Match match) {
         String action = match.action().name().toLowerCase(Locale.ROOT);
         return match.byNanos() == 0 ? action : action + " " + Units.duration(match.byNanos());
     }
 
-    private static Fault.Every every(Block.Values v) {
+    private static Fault.Every every(BlockFormat.Values v) {
         Fault.Every every = new Fault.Every(v.next(), v.next(), v.next(), v.next(), v.next(), v.next());
         if (every.untilNanos() <= every.atNanos()) {
             throw new IllegalArgumentException("\"until\" must be a time later than \"at\"");
@@ -399,11 +427,11 @@ final class FaultFormat {
         return weights;
     }
 
-    private static String constant(String text) {
+    private static String toConstantName(String text) {
         return text.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    private static long rate(String text) {
+    private static long parseDrift(String text) {
         long ppb = text.startsWith("-") ? -Units.ppb(text.substring(1)) : Units.ppb(text);
         if (Math.abs(ppb) > 500_000_000) {
             throw new IllegalArgumentException("the clock drift must be between -50% and 50%, not " + text);

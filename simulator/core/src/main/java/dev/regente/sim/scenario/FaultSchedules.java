@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Draws conditions and fault schedules: from a seed, or from numbers that a property-based testing tool gives and
- * simplifies. Zero is the calmest choice everywhere. Every schedule ends with a calm period: all links healed, all
- * nodes running, disks as usual, no process paused.
+ * Generates random network conditions and fault schedules, from a seed or from numbers that a property-based testing
+ * tool supplies and shrinks. A choice of zero always selects the mildest option. Every schedule ends with a fault-free
+ * (calm) period, in which all links are healed, all nodes run, and disks have their normal speed.
  */
 public final class FaultSchedules {
     private static final long MILLI = 1_000_000;
@@ -20,14 +20,14 @@ public final class FaultSchedules {
     /**
      * The limits of a schedule.
      *
-     * @param maxFaults the most faults
+     * @param maxFaults the maximum number of faults
      * @param busyNanos the time within which faults begin and end
      * @param wipes whether disks may be lost (with their identities)
      * @param diskFailures whether fsync may fail
-     * @param swarm whether every kind of fault may be drawn, while each schedule leaves out some; otherwise crashes,
-     *     restarts, lost disks, pauses, partitions, one-way cuts, slow and failing disks, as seeds drew them before
-     *     there were more kinds
-     * @param returns whether older copies of disks may return, in swarm mode
+     * @param swarm whether each schedule uses a random subset of all kinds of faults (swarm testing). If false, it uses
+     *     only crashes, restarts, lost disks, pauses, partitions, one-way cuts, and slow and failing disks, which keeps
+     *     the schedules of old seeds unchanged
+     * @param returns whether disks may be restored from older copies; only in swarm mode
      */
     public record Limits(
             int maxFaults, long busyNanos, boolean wipes, boolean diskFailures, boolean swarm, boolean returns) {
@@ -36,7 +36,7 @@ public final class FaultSchedules {
             this(maxFaults, busyNanos, wipes, diskFailures, false, false);
         }
 
-        /** Creates limits without older copies of disks that return. */
+        /** Creates limits under which no disk is restored from an older copy. */
         public Limits(int maxFaults, long busyNanos, boolean wipes, boolean diskFailures, boolean swarm) {
             this(maxFaults, busyNanos, wipes, diskFailures, swarm, false);
         }
@@ -44,12 +44,12 @@ public final class FaultSchedules {
         /** Up to ten faults in twenty seconds; no lost or failing disks. */
         public static final Limits USUAL = new Limits(10, 20_000 * MILLI, false, false);
 
-        /** These limits in swarm mode. */
+        /** Returns these limits in swarm mode. */
         public Limits withSwarm() {
             return new Limits(maxFaults, busyNanos, wipes, diskFailures, true, returns);
         }
 
-        /** These limits in swarm mode, with older copies of disks that return. */
+        /** Returns these limits in swarm mode, with disks that may be restored from older copies. */
         public Limits withReturns() {
             return new Limits(maxFaults, busyNanos, wipes, diskFailures, true, true);
         }
@@ -74,8 +74,9 @@ public final class FaultSchedules {
     }
 
     /**
-     * Draws a schedule for these nodes. In swarm mode clocks may also leave their bounds, messages are picked and
-     * processes start under wrong ids. The checks must know what holds then, from the broken assumptions.
+     * Draws a schedule for these nodes. In swarm mode, clocks may also exceed their drift bound, individual messages
+     * may be tampered with, and processes may start under wrong ids. Checks must then consult the broken assumptions to
+     * know which properties still hold.
      */
     public static List<Fault> draw(List<NodeId> nodes, Limits limits, Choices choices) {
         Choices.Stream draw = choices.stream("schedule");
@@ -101,8 +102,8 @@ public final class FaultSchedules {
     }
 
     /**
-     * Returns the scenario with an operator who wants other voters again and again, until this time. A majority of the nodes votes at
-     * first, and as many, or one more, later.
+     * Returns the scenario with repeated random membership changes until {@code busyNanos}. Initially the voters are a
+     * bare majority of the nodes; each change selects that many voters, or one more.
      */
     public static Scenario withOtherMembers(Scenario drawn, long busyNanos) {
         Choices.Stream draw = Choices.seeded(drawn.seed()).stream("members");

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
     private static final Pattern FORM = Pattern.compile("([0-9]{1,9}|any)\\s*(->|--)\\s*([0-9]{1,9}|any)");
 
-    /** All links of this node. */
+    /** Returns all links of this node. */
     public static LinkPattern ofNode(NodeId node) {
         return new LinkPattern(null, node, true);
     }
@@ -51,7 +51,7 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return text.equals("any") ? null : NodeId.of(Integer.parseInt(text));
     }
 
-    /** Whether the pattern matches this direction of a link. */
+    /** Returns whether the pattern matches this direction of a link. */
     public boolean matches(NodeId sender, NodeId receiver) {
         return oneWay(sender, receiver) || (bothWays && oneWay(receiver, sender));
     }
@@ -60,7 +60,7 @@ public record LinkPattern(NodeId from, NodeId to, boolean bothWays) {
         return (from == null || from.equals(sender)) && (to == null || to.equals(receiver));
     }
 
-    /** The nodes that the pattern names. */
+    /** Returns the nodes that the pattern names. */
     public List<NodeId> named() {
         return Stream.of(from, to).filter(Objects::nonNull).toList();
     }

@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 /**
  * A pattern for messages: {@code COORDINATOR 5->2}, {@code COORDINATOR} on any link, {@code any 5->2} of any type.
  *
- * @param type the name under which the type is counted; null for any
+ * @param type the name of the message type, as in traces; null for any type
  */
 public record MessagePattern(String type, LinkPattern links) {
     private static final Pattern FORM = Pattern.compile("([A-Za-z][A-Za-z0-9-]*)(?:\\s+(.*))?");
@@ -24,7 +24,7 @@ public record MessagePattern(String type, LinkPattern links) {
         return new MessagePattern(type, matcher.group(2) == null ? EVERYWHERE : LinkPattern.parse(matcher.group(2)));
     }
 
-    /** Whether the pattern matches this message. */
+    /** Returns whether the pattern matches this message. */
     public boolean matches(NodeId from, NodeId to, String itsType) {
         return (type == null || type.equalsIgnoreCase(itsType)) && links.matches(from, to);
     }

@@ -6,51 +6,52 @@ import dev.regente.sim.core.Regions;
 import dev.regente.sim.core.Topology;
 import java.util.List;
 
-/** The format of {@code network}: latencies, links and regions. */
+/** Defines how the {@code network} section of a scenario file is read and written: latencies, links and regions. */
 final class NetworkFormat {
     private static final String REGION = "[A-Za-z][A-Za-z0-9_]*(?:-[A-Za-z0-9_]+)*";
-    private static final Form<String> REGION_NAME = Form.text(
+    private static final ValueFormat<String> REGION_NAME = ValueFormat.text(
             "eu", REGION, "\"{}\" is not a valid region name; use letters, digits and single hyphens, like eu-west-1");
-    private static final Form<List<Regions.Region>> REGIONS = Form.entries(
-            REGION_NAME, Forms.ID.oneOrMore(), Regions.Region::new, Regions.Region::name, Regions.Region::nodes);
+    private static final ValueFormat<List<Regions.Region>> REGIONS = ValueFormat.entries(
+            REGION_NAME, ValueFormats.ID.oneOrMore(), Regions.Region::new, Regions.Region::name, Regions.Region::nodes);
 
     /** Two regions, and the latency between them. */
-    private static final Form<List<Regions.Route>> BETWEEN = Form.entries(
-            Form.text(
+    private static final ValueFormat<List<Regions.Route>> BETWEEN = ValueFormat.entries(
+            ValueFormat.text(
                     "eu--us",
                     REGION + " *(?:--|->) *" + REGION,
                     "\"{}\" is not a pair of regions; write eu--us or, for one direction, eu->us"),
-            Forms.LATENCY,
+            ValueFormats.LATENCY,
             NetworkFormat::route,
             route -> route.from() + (route.bothWays() ? "--" : "->") + route.to(),
             Regions.Route::latency);
 
-    private static final Form<Topology.Link> LINK = Form.of(
+    private static final ValueFormat<Topology.Link> LINK = ValueFormat.of(
             "1--2",
             NetworkFormat::link,
             link -> link.one().number() + "--" + link.other().number(),
             "{'type': 'string', 'pattern': '^[0-9]+ *-- *[0-9]+$'}");
-    private static final Form<Topology> TOPOLOGY = new Block<Topology>(
+    private static final ValueFormat<Topology> TOPOLOGY = new BlockFormat<Topology>(
                     "topology",
                     values -> topology(values.next(), values.next()),
                     List.of(
-                            Key.optional(
+                            KeyFormat.optional(
                                     "random",
-                                    Form.number("random", 1, 10_000),
+                                    ValueFormat.number("random", 1, 10_000),
                                     null,
                                     it -> it instanceof Topology.Random random ? random.degree() : null),
-                            Key.optional(
+                            KeyFormat.optional(
                                     "links",
-                                    LINK.list().orFile(Forms.TEXT, (files, name) -> files.links(name)),
+                                    LINK.list().orFile(ValueFormats.TEXT, (files, name) -> files.links(name)),
                                     null,
                                     it -> it instanceof Topology.Links some ? some.links() : null)))
             .inBraces()
             .or("torus", new Topology.Torus())
             .or("complete", new Topology.Complete())
-            .orSay("topology must be complete, torus, { random: 4 } with the average number of neighbours, or"
-                    + " { links: [1--2, 2--3] }; not \"{}\"");
+            .withErrorMessage(
+                    "topology must be complete, torus, { random: 4 } with the average number of neighbours, or"
+                            + " { links: [1--2, 2--3] }; not \"{}\"");
 
-    static final Block<Network> NETWORK = new Block<>(
+    static final BlockFormat<Network> NETWORK = new BlockFormat<>(
             "network",
             v -> new Network(
                     v.next(),
@@ -65,20 +66,21 @@ final class NetworkFormat {
                     v.next(),
                     v.next()),
             List.of(
-                    Key.of("latency", Forms.LATENCY, Network.CALM, Network::latency),
-                    Key.of("loss", Forms.PROBABILITY, Network.CALM, Network::lossPpm),
-                    Key.of("duplicate", Forms.PROBABILITY, Network.CALM, Network::duplicatePpm),
-                    Key.of("straggle", Forms.PROBABILITY, Network.CALM, Network::stragglePpm),
-                    Key.of("straggler", Forms.DURATION, Network.CALM, Network::stragglerNanos),
-                    Key.of("reorder", Forms.YES_OR_NO, Network.CALM, Network::reorder),
-                    Key.optional("corrupt", Forms.PROBABILITY, 0, Network::corruptPpm),
-                    Key.optional("topology", TOPOLOGY, new Topology.Complete(), Network::topology),
-                    Key.optional(
+                    KeyFormat.of("latency", ValueFormats.LATENCY, Network.CALM, Network::latency),
+                    KeyFormat.of("loss", ValueFormats.PROBABILITY, Network.CALM, Network::lossPpm),
+                    KeyFormat.of("duplicate", ValueFormats.PROBABILITY, Network.CALM, Network::duplicatePpm),
+                    KeyFormat.of("straggle", ValueFormats.PROBABILITY, Network.CALM, Network::stragglePpm),
+                    KeyFormat.of("straggler", ValueFormats.DURATION, Network.CALM, Network::stragglerNanos),
+                    KeyFormat.of("reorder", ValueFormats.YES_OR_NO, Network.CALM, Network::reorder),
+                    KeyFormat.optional("corrupt", ValueFormats.PROBABILITY, 0, Network::corruptPpm),
+                    KeyFormat.optional("topology", TOPOLOGY, new Topology.Complete(), Network::topology),
+                    KeyFormat.optional(
                             "regions", REGIONS, List.of(), it -> it.regions().regions()),
-                    Key.optional(
+                    KeyFormat.optional(
                             "between", BETWEEN, List.of(), it -> it.regions().latencies()),
-                    Key.optional("close-overtakes", Forms.YES_OR_NO, false, Network::closeOvertakes),
-                    Key.optional("announce-connections", Forms.YES_OR_NO, false, Network::announcesConnections)));
+                    KeyFormat.optional("close-overtakes", ValueFormats.YES_OR_NO, false, Network::closeOvertakes),
+                    KeyFormat.optional(
+                            "announce-connections", ValueFormats.YES_OR_NO, false, Network::announcesConnections)));
 
     private NetworkFormat() {}
 

@@ -11,9 +11,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Translates between the ids of a run and the labels that the user writes and reads. Textbooks count nodes from 0, but 0
- * means "no node" in the released formats, so such a scenario runs with every id one higher than its label. In all other
- * scenarios ids and labels are the same.
+ * Translates between the ids of a run and the labels that the user writes and reads. Textbooks count nodes from 0, but
+ * the library's wire and storage formats use 0 for "no node". A scenario that counts from 0 therefore runs with every
+ * id one higher than its label. In all other scenarios ids and labels are the same.
  *
  * @param shift how much an id is higher than its label: 0 or 1
  */
@@ -50,59 +50,65 @@ public record NodeLabels(int shift) {
         return NodeId.of(label + shift);
     }
 
-    /** Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in the place of labels. */
+    /**
+     * Returns the name of a property that the user wrote, such as {@code not leads(0)}, with ids in the place of
+     * labels.
+     */
     public String property(String written) {
-        return shift == 0 ? written : propositions(written, shift);
+        return shift == 0 ? written : shiftPropositions(written, shift);
     }
 
     // ------------------------------------------------------------------ output
 
-    /** Shows the labels in a line that the simulator wrote: {@code n3}, {@code node 3}, propositions and faults. */
+    /** Replaces ids by labels in a line of simulator output: in {@code n3}, {@code node 3}, propositions and faults. */
     public String text(String line) {
-        return shift == 0 ? line : replace(NODES_IN_OUTPUT, line, this::mention);
+        return shift == 0 ? line : replace(NODES_IN_OUTPUT, line, this::relabelMention);
     }
 
-    private String mention(String text) {
+    private String relabelMention(String text) {
         if (text.startsWith("{")) {
             return YamlTree.parse("a fault", text)
                     .rewritten(List.of("faults"), (path, value) -> value(path, value, -shift))
-                    .flow();
+                    .toFlowStyle();
         } else if (text.endsWith(")")) {
             int open = text.indexOf('(') + 1;
             return Proposition.names().contains(text.substring(0, open - 1))
-                    ? propositions(text, -shift)
+                    ? shiftPropositions(text, -shift)
                     : text.substring(0, open) + text(text.substring(open));
         }
         int digits = Math.max(1, text.lastIndexOf(' ') + 1);
-        return text.substring(0, digits) + numbers(text.substring(digits), -shift);
+        return text.substring(0, digits) + shiftNumbers(text.substring(digits), -shift);
     }
 
-    /** Shows the labels in a text whose numbers are all nodes, such as a list or a link. */
+    /** Replaces ids by labels in a text whose numbers are all node ids, such as a list or a link. */
     public String numbersIn(String text) {
-        return numbers(text, -shift);
+        return shiftNumbers(text, -shift);
     }
 
-    /** Shows the labels in a value of a kernel's state, such as that of {@code pending[0].ids}. */
+    /**
+     * Replaces ids by labels in one value of a kernel's state, if its path, such as {@code pending[0].ids}, names a
+     * field that holds nodes.
+     */
     public String state(String path, String value) {
         String field = path.substring(path.lastIndexOf('.') + 1);
-        return value != null && !value.equals("0") && NODE_FIELDS.contains(field) ? numbers(value, -shift) : value;
+        return value != null && !value.equals("0") && NODE_FIELDS.contains(field) ? shiftNumbers(value, -shift) : value;
     }
 
-    /** Shows the labels in a report. The scenario's name is the user's text, and stays. */
+    /** Replaces ids by labels in a report. The scenario's name is left alone, because the user wrote it. */
     public Map<String, Object> report(Map<?, ?> report) {
         Map<String, Object> shown = new LinkedHashMap<>();
-        report.forEach((key, value) -> shown.put(key.toString(), reported(key.toString(), value)));
+        report.forEach((key, value) -> shown.put(key.toString(), relabelReportValue(key.toString(), value)));
         return shown;
     }
 
-    private Object reported(String key, Object value) {
+    private Object relabelReportValue(String key, Object value) {
         if (shift == 0 || key.equals("name")) {
             return value;
         } else if (value instanceof Map<?, ?> map) {
             return report(map);
         } else if (value instanceof List<?> list) {
             List<Object> shown = new ArrayList<>();
-            list.forEach(each -> shown.add(reported(key, each)));
+            list.forEach(each -> shown.add(relabelReportValue(key, each)));
             return shown;
         } else if (value instanceof Integer id && NODE_FIELDS.contains(key)) {
             return id - shift;
@@ -110,9 +116,9 @@ public record NodeLabels(int shift) {
         return value instanceof String line ? text(line) : value;
     }
 
-    /** Shows the labels in a message about a mistake in a scenario. */
-    String mistake(String message) {
-        return replace(NODE_IN_WORDS, message, words -> numbers(words, -shift));
+    /** Replaces ids by labels in an error message about a scenario. */
+    String errorMessage(String message) {
+        return replace(NODE_IN_WORDS, message, words -> shiftNumbers(words, -shift));
     }
 
     // ------------------------------------------------------------------ scenario files
@@ -127,27 +133,33 @@ public record NodeLabels(int shift) {
         return scenario.rewritten(List.of(), (path, text) -> value(path, text, -shift));
     }
 
-    /** Adds to the nodes in a value or key of a scenario file; the path has the keys above it. */
+    /**
+     * Adds {@code by} to every node id in a value or key of a scenario file. {@code path} lists the enclosing keys,
+     * which determine where node ids can occur.
+     */
     private static String value(List<String> path, String text, int by) {
         if (path.size() < 2) {
             return text;
         }
         String key = path.get(1);
         return switch (path.get(0)) {
-            case "cluster" -> CLUSTER_KEYS.contains(key) ? numbers(text, by) : text;
-            case "faults" -> FaultFormat.namesNodes(key) ? numbers(text, by) : propositions(text, by);
-            case "expect" -> path.get(path.size() - 2).equals("leader-at") ? numbers(text, by) : propositions(text, by);
+            case "cluster" -> CLUSTER_KEYS.contains(key) ? shiftNumbers(text, by) : text;
+            case "faults" -> FaultFormat.namesNodes(key) ? shiftNumbers(text, by) : shiftPropositions(text, by);
+            case "expect" ->
+                path.get(path.size() - 2).equals("leader-at") ? shiftNumbers(text, by) : shiftPropositions(text, by);
             case "network" ->
-                path.size() == 3 && (key.equals("regions") || path.get(2).equals("links")) ? numbers(text, by) : text;
+                path.size() == 3 && (key.equals("regions") || path.get(2).equals("links"))
+                        ? shiftNumbers(text, by)
+                        : text;
             default -> text;
         };
     }
 
-    private static String propositions(String text, int by) {
-        return replace(PROPOSITIONS, text, each -> Proposition.withNodes(each, nodes -> numbers(nodes, by)));
+    private static String shiftPropositions(String text, int by) {
+        return replace(PROPOSITIONS, text, each -> Proposition.withNodes(each, nodes -> shiftNumbers(nodes, by)));
     }
 
-    private static String numbers(String text, int by) {
+    private static String shiftNumbers(String text, int by) {
         return replace(
                 TOKEN,
                 text,

@@ -4,7 +4,7 @@ import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Makes user input safe for terminals and for names of files. */
+/** Sanitizes user input for use in terminals and in file names. */
 public final class PlainText {
     /** Control characters, line separators, characters that change the text direction, and unpaired surrogates. */
     private static final Pattern UNPRINTABLE =
@@ -15,17 +15,17 @@ public final class PlainText {
 
     private PlainText() {}
 
-    /** Whether a text can be printed on one line unchanged. */
+    /** Returns whether a text can be printed on one line unchanged. */
     public static boolean isPrintable(String text) {
         return !UNPRINTABLE.matcher(text).find();
     }
 
-    /** The text with its line breaks, but without characters that control a terminal. */
+    /** Returns the text with its line breaks, but without characters that control a terminal. */
     public static String lines(String text) {
         return UNPRINTABLE_IN_LINES.matcher(text).replaceAll("");
     }
 
-    /** The text as a file name, of ASCII letters and digits with hyphens: {@code eleicao} for "Eleição". */
+    /** Returns the text as a file name, of ASCII letters and digits with hyphens: {@code eleicao} for "Eleição". */
     public static String fileName(String text) {
         String plain = Normalizer.normalize(text, Normalizer.Form.NFD)
                 .replaceAll("\\p{M}+", "")

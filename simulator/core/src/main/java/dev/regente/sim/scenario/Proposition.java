@@ -11,7 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A proposition about a run at a moment: {@code leads(5)}, {@code not two-self-styled-leaders}.
+ * A statement about a run that is true or false at each moment, used in expectations and in conditions of faults.
+ * Examples: {@code leads(5)}, {@code not two-self-styled-leaders}.
  *
  * @param name one of {@link #names}
  * @param arguments as {@code docs/simulator/scenario-format.md} lists them
@@ -86,7 +87,7 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         arguments = List.copyOf(arguments);
     }
 
-    /** All names, sorted. */
+    /** Returns all names, sorted. */
     public static List<String> names() {
         return List.copyOf(SIGNATURES.keySet());
     }
@@ -117,7 +118,10 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         return new Proposition(name, arguments, matcher.group(1) != null);
     }
 
-    /** Changes those arguments of a proposition's text that name nodes; returns any other text as it is. */
+    /**
+     * Applies {@code change} to the arguments that name nodes in the text of a proposition. A text that is not a known
+     * proposition is returned unchanged.
+     */
     static String withNodes(String text, UnaryOperator<String> change) {
         Matcher matcher = FORM.matcher(text);
         Signature signature = matcher.matches() ? SIGNATURES.get(matcher.group(2)) : null;
@@ -161,27 +165,27 @@ public record Proposition(String name, List<String> arguments, boolean negated) 
         }
     }
 
-    /** Whether a separate checker reports violations of this proposition. */
+    /** Returns whether a separate checker reports violations of this proposition. */
     public boolean isCheck() {
         return !negated && CHECKS.contains(name);
     }
 
-    /** The i-th argument as a node; null if it was left out. */
+    /** Returns the i-th argument as a node; null if it was left out. */
     public NodeId node(int i) {
         return i < arguments.size() ? NodeId.of(Integer.parseInt(arguments.get(i))) : null;
     }
 
-    /** The i-th argument as a number. */
+    /** Returns the i-th argument as a number. */
     public int count(int i) {
         return Integer.parseInt(arguments.get(i));
     }
 
-    /** The arguments of {@code sent} and {@code received} as a pattern. */
+    /** Returns the arguments of {@code sent} and {@code received} as a pattern. */
     public MessagePattern messages() {
         return MessagePattern.parse(String.join(" ", arguments));
     }
 
-    /** The nodes that the proposition names. */
+    /** Returns the nodes that the proposition names. */
     public List<NodeId> named() {
         Signature signature = SIGNATURES.get(name);
         List<NodeId> named = new ArrayList<>();

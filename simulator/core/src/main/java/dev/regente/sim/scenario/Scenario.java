@@ -16,7 +16,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A system on some nodes, with conditions and faults. Immutable. {@code ScenarioYaml} reads and writes it.
+ * The immutable description of a simulation: the system and its cluster, the network, clocks and disks, the faults to
+ * inject, and the expected results. {@code ScenarioYaml} reads and writes it.
  *
  * @param system the name of the {@code SystemUnderTest}
  * @param untilNanos the length of the run, in virtual time
@@ -52,10 +53,11 @@ public record Scenario(
      * @param holdDownNanos for {@code after-stable}; otherwise 0
      * @param starters the nodes that start an election at time 0
      * @param initialLeader the leader on which all agree at the start, even if it is down; null to elect one
-     * @param without the names of the rules that are left out, for labs; none in a product
+     * @param without the names of the protocol rules to disable, so that labs can show what breaks; normally empty
      * @param shuffled whether the seed draws the order of the ids: see {@link Scenario#arranged}
      * @param settings the settings for kernels, by name
-     * @param staggers whether the library's Bully and Ring begin in the order of rank after the loss of a leader
+     * @param staggers whether the library's Bully and Ring delay their nominations in order of rank after the leader is
+     *     lost
      * @param fixedResend whether the sales log resends after fixed times, and not according to the round trip
      * @param fromZero whether the user counts the nodes from 0: see {@link NodeLabels}
      * @param legacyTextbook whether the textbook algorithms behave as up to release 0.5, for its recordings: a timeout
@@ -82,7 +84,9 @@ public record Scenario(
             boolean fromZero,
             boolean legacyTextbook) {
 
-        /** Creates a cluster that nominates and resends as the product does, and counts its nodes from 1. */
+        /**
+         * Creates a cluster with staggered nominations, adaptive resending and node ids from 1, which are the defaults.
+         */
         public Cluster(
                 String algorithm,
                 String safety,
@@ -155,7 +159,7 @@ public record Scenario(
                     Map.of());
         }
 
-        /** Creates a cluster with the failure detector of a real one. */
+        /** Creates a cluster that detects failures by timeouts, as a real cluster does. */
         public Cluster(
                 String algorithm,
                 String safety,
@@ -269,72 +273,72 @@ public record Scenario(
             return IntStream.rangeClosed(1, n).mapToObj(NodeId::of).toList();
         }
 
-        /** A copy with nodes 1 to {@code n}, all up. */
+        /** Returns a copy with nodes 1 to {@code n}, all up. */
         public Cluster withNodes(int n) {
             return copy("ids", ids(n), "down", List.of(), "starters", Starters.AS_IT_COMES, "initial-leader", null);
         }
 
-        /** A copy with these ids in this order, or in one that the seed draws. */
+        /** Returns a copy with these ids in this order, or in one that the seed draws. */
         Cluster withIds(List<NodeId> others, boolean shuffle) {
             return copy("ids", others, "shuffle", shuffle);
         }
 
-        /** A copy with this algorithm and safety level. */
+        /** Returns a copy with this algorithm and safety level. */
         public Cluster with(String otherAlgorithm, String otherSafety) {
             return copy("algorithm", otherAlgorithm, "safety", otherSafety);
         }
 
-        /** A copy with other times. */
+        /** Returns a copy with other times. */
         public Cluster withTimes(long heartbeat, long timeout, long lease) {
             return copy("heartbeat", heartbeat, "timeout", timeout, "lease", lease);
         }
 
-        /** A copy with another policy for the return of the principal. */
+        /** Returns a copy with another preemption policy, which says what happens when the preferred leader returns. */
         public Cluster withPreemption(String other, long holdDown) {
             return copy("preemption", new Preemption(other, holdDown));
         }
 
-        /** A copy without these rules. */
+        /** Returns a copy without these rules. */
         public Cluster without(List<String> rules) {
             return copy("without", rules);
         }
 
-        /** A copy with or without staggered nominations. */
+        /** Returns a copy with or without staggered nominations. */
         public Cluster withStagger(boolean waitsForTurn) {
             return copy("stagger", waitsForTurn);
         }
 
-        /** A copy whose sales log resends after fixed times, or according to the round trip. */
+        /** Returns a copy whose sales log resends after fixed times, or according to the round trip. */
         public Cluster withFixedResend(boolean isFixed) {
             return copy("fixed-resend", isFixed);
         }
 
-        /** A copy with another failure detector. */
+        /** Returns a copy with another failure detector. */
         public Cluster with(Detector other) {
             return copy("detector", other);
         }
 
         /**
-         * Whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer at the very instant
-         * of its timeout is in time, and a node of Bully or Ring that returns starts an election.
+         * Returns whether a built-in algorithm runs without heartbeats, by the rules of the textbooks: an answer at the
+         * very instant of its timeout is in time, and a node of Bully or Ring that returns starts an election.
          */
         public boolean hasTextbookRules() {
             boolean ownKernel = algorithm.contains(":");
             return heartbeatNanos == 0 && !legacyTextbook && !ownKernel;
         }
 
-        /** A copy with the behaviour of the textbook algorithms up to release 0.5, or with today's. */
+        /** Returns a copy with the behaviour of the textbook algorithms up to release 0.5, or with today's. */
         public Cluster withLegacyTextbook(boolean legacy) {
             return copy("legacy-textbook", legacy);
         }
 
-        /** A copy with other values: pairs of a key and its value. */
+        /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
         private Cluster copy(Object... keysAndValues) {
             return ScenarioFormat.CLUSTER.with(this, keysAndValues);
         }
     }
 
-    /** The policy for the return of the principal, with its time. */
+    /** The preemption policy, with the time for which a returning preferred leader must be stable. */
     record Preemption(String policy, long holdDownNanos) {}
 
     /**
@@ -355,19 +359,21 @@ public record Scenario(
             ids = List.copyOf(ids);
         }
 
-        /** These nodes start an election. */
+        /** Returns these nodes start an election. */
         public static Starters of(List<NodeId> ids) {
             return new Starters(true, false, ids);
         }
 
-        /** Whether this node starts an election; {@code otherwise} if the scenario does not name the starters. */
+        /**
+         * Returns whether this node starts an election; {@code otherwise} if the scenario does not name the starters.
+         */
         public boolean starts(NodeId id, boolean otherwise) {
             return given ? all || ids.contains(id) : otherwise;
         }
     }
 
     /**
-     * The clients.
+     * The simulated clients that send requests to the cluster.
      *
      * @param app the kind of clients, as the system names it; {@code none} for none
      * @param perSecond the requests of all clients together per second of virtual time
@@ -441,17 +447,17 @@ public record Scenario(
         this(name, system, seed, untilNanos, 0, cluster, network, clocks, storage, faults, workload, expect, sweep);
     }
 
-    /** The end of the last fault, as far as it is known before the run; 0 without faults. */
+    /** Returns the end of the last fault, as far as it is known before the run; 0 without faults. */
     public long lastFaultNanos() {
         return faults.stream().mapToLong(Fault::endNanos).max().orElse(0);
     }
 
-    /** Whether the cluster gets other voters while it runs. */
+    /** Returns whether the cluster gets other voters while it runs. */
     public boolean changesMembers() {
         return hasFault(Fault.Members.class);
     }
 
-    /** Whether one of the faults is of this kind, also under a condition or at a drawn moment. */
+    /** Returns whether one of the faults is of this kind, also under a condition or at a drawn moment. */
     public boolean hasFault(Class<? extends Fault> kind) {
         return faults.stream()
                 .anyMatch(fault -> kind.isInstance(fault)
@@ -459,7 +465,7 @@ public record Scenario(
                         || (fault instanceof Fault.Drawn drawn && kind.isInstance(drawn.then())));
     }
 
-    /** The voters at the start: all nodes, unless a fault at that moment names them. */
+    /** Returns the voters at the start: all nodes, unless a fault at that moment names them. */
     public List<NodeId> firstVoters() {
         return faults.stream()
                 .filter(fault -> fault instanceof Fault.Members && fault.atNanos() == 0)
@@ -468,7 +474,7 @@ public record Scenario(
                 .orElse(cluster.ids());
     }
 
-    /** A scenario of one minute without faults, with three nodes of this system. */
+    /** Returns a scenario of one minute without faults, with three nodes of this system. */
     public static Scenario of(String name, String system) {
         return new Scenario(
                 name,
@@ -486,14 +492,14 @@ public record Scenario(
                 Sweep.NONE);
     }
 
-    /** A copy with another seed. */
+    /** Returns a copy with another seed. */
     public Scenario withSeed(long other) {
         return copy("seed", other);
     }
 
     /**
-     * A copy with the ids in the order that the seed draws, if the cluster is {@code shuffled}. This is what is run and
-     * recorded. All orders are equally likely.
+     * Returns the scenario that is actually run and recorded: if the cluster is {@code shuffled}, a copy whose ids are
+     * in a random order drawn from the seed. All orders are equally likely.
      */
     public Scenario arranged() {
         if (!cluster.shuffled()) {
@@ -513,52 +519,55 @@ public record Scenario(
         return copy("cluster", cluster.withIds(ids, false), "network", renamed);
     }
 
-    /** The links between the nodes; null if each has one to every other. */
+    /** Returns the links between the nodes; null if each has one to every other. */
     public Graph graph() {
         return network.topology().among(cluster.ids(), seed);
     }
 
-    /** A copy with another length. A warm-up that does not fit into it is left out. */
+    /** Returns a copy with another length. A warm-up that does not fit into it is left out. */
     public Scenario until(long nanos) {
         return copy("until", nanos, "warm-up", warmUpNanos < nanos ? warmUpNanos : 0);
     }
 
-    /** A copy with another cluster. */
+    /** Returns a copy with another cluster. */
     public Scenario with(Cluster other) {
         return copy("cluster", other);
     }
 
-    /** A copy with other conditions. */
+    /** Returns a copy with other conditions. */
     public Scenario with(Conditions.Network net, Conditions.Clocks clock, Conditions.Storage disk) {
         return copy("network", net, "clocks", clock, "storage", disk);
     }
 
-    /** A copy with other faults. */
+    /** Returns a copy with other faults. */
     public Scenario withFaults(List<Fault> other) {
         return copy("faults", other);
     }
 
-    /** A copy with other clients. */
+    /** Returns a copy with other clients. */
     public Scenario with(Workload other) {
         return copy("workload", other);
     }
 
-    /** A copy with other expectations. */
+    /** Returns a copy with other expectations. */
     public Scenario with(Expect other) {
         return copy("expect", other);
     }
 
-    /** A copy with another grid of settings and seeds. */
+    /** Returns a copy with another grid of settings and seeds. */
     public Scenario with(Sweep other) {
         return copy("sweep", other);
     }
 
-    /** A copy with other values: pairs of a key and its value. */
+    /** Returns a copy with some keys changed. The arguments alternate between a key's name and its new value. */
     private Scenario copy(Object... keysAndValues) {
         return ScenarioFormat.SCENARIO.with(this, keysAndValues);
     }
 
-    /** The times with which the library is configured. The drift bound is twice that of the clocks, at least 1 %. */
+    /**
+     * Returns the times with which the library is configured. The drift bound is twice that of the clocks, at least 1
+     * %.
+     */
     public Times times() {
         long driftPpm = Math.max(Times.USUAL.driftPpm(), clocks.driftPpb() / 500);
         return new Times(
@@ -569,14 +578,14 @@ public record Scenario(
                 Times.USUAL.marginNanos());
     }
 
-    /** The conditions for the engine. */
+    /** Returns the conditions for the engine. */
     public Conditions conditions() {
         Graph graph = graph();
         Conditions.Network linked = graph == null ? network : network.with(graph, network.regions());
         return new Conditions(cluster.ids(), cluster.down(), linked, clocks, storage);
     }
 
-    /** SHA-256 of the canonical text, in hexadecimal. */
+    /** Returns the SHA-256 hash of the scenario's canonical text, in hexadecimal. */
     public String digest() {
         return Sha256.of(ScenarioFormat.write(this).getBytes(StandardCharsets.UTF_8));
     }

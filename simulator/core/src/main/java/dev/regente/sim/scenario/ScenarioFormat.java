@@ -18,132 +18,140 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The format of scenario files. Declares each key once, in the order of the canonical text. Reading, writing, messages
- * about mistakes and the JSON Schema for editors follow from it. A released key stays, in its place.
+ * Defines the format of scenario files. Each key is declared once, in the order in which it is written; the parser, the
+ * writer, the error messages and the JSON Schema for editors all derive from these declarations. Released keys must
+ * keep their names and their order, because the digests of recorded runs depend on the text.
  */
 public final class ScenarioFormat {
-    private static final Key<Preemption, Long> STABLE =
-            Key.needed("afterStable", Forms.DURATION, Preemption::holdDownNanos);
-    private static final Form<Preemption> PREEMPTION = new Block<>(
+    private static final KeyFormat<Preemption, Long> STABLE =
+            KeyFormat.required("afterStable", ValueFormats.DURATION, Preemption::holdDownNanos);
+    private static final ValueFormat<Preemption> PREEMPTION = new BlockFormat<>(
                     "preemption", v -> new Preemption("after-stable", v.next()), List.of(STABLE))
             .inBraces()
             .or("sticky", new Preemption("sticky", 0))
             .or("manual", new Preemption("manual", 0))
-            .orSay("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\"");
+            .withErrorMessage("preemption must be sticky, manual or { afterStable: 3s }; not \"{}\"");
 
-    private static final Key<Detector, Long> EVENTUALLY =
-            Key.needed("eventually-perfect", Forms.DURATION, Detector::accurateFromNanos);
-    private static final Form<Detector> DETECTOR = new Block<>(
+    private static final KeyFormat<Detector, Long> EVENTUALLY =
+            KeyFormat.required("eventually-perfect", ValueFormats.DURATION, Detector::accurateFromNanos);
+    private static final ValueFormat<Detector> DETECTOR = new BlockFormat<>(
                     "detector", v -> Detector.eventuallyPerfect(v.next()), List.of(EVENTUALLY))
             .inBraces()
             .or("timeout", Detector.TIMEOUT)
             .or("perfect", Detector.PERFECT)
-            .orSay(
+            .withErrorMessage(
                     "detector must be timeout, perfect or { eventually-perfect: 10s } (never wrong after 10s); not \"{}\"");
 
-    private static final Form<Starters> STARTERS = Forms.IDS
+    private static final ValueFormat<Starters> STARTERS = ValueFormats.IDS
             .as(Starters::of, Starters::ids)
             .or("all", Starters.ALL)
-            .orSay("starters must be a list of ids, like [2], or all; not \"{}\"");
+            .withErrorMessage("starters must be a list of ids, like [2], or all; not \"{}\"");
 
-    private static final Form<String> LEVEL =
-            Form.text("leased", "classic|tokens|leased", "safety must be one of classic, tokens, leased; not \"{}\"");
-    private static final Form<String> SETTING = Form.text(
+    private static final ValueFormat<String> LEVEL = ValueFormat.text(
+            "leased", "classic|tokens|leased", "safety must be one of classic, tokens, leased; not \"{}\"");
+    private static final ValueFormat<String> SETTING = ValueFormat.text(
             "range",
             "[A-Za-z][A-Za-z0-9-]{0,63}",
             "\"{}\" is not a valid setting name; use up to 64 letters, digits and hyphens, starting with a letter");
-    private static final Form<List<Map.Entry<String, String>>> SETTINGS =
-            Form.entries(SETTING, SettingValue.FORM, Map::entry, Map.Entry::getKey, Map.Entry::getValue);
-    private static final Form<Integer> RATE = Form.text(
+    private static final ValueFormat<List<Map.Entry<String, String>>> SETTINGS =
+            ValueFormat.entries(SETTING, SettingValueFormat.FORM, Map::entry, Map.Entry::getKey, Map.Entry::getValue);
+    private static final ValueFormat<Integer> RATE = ValueFormat.text(
                     "20/s", "[0-9]{1,6}/s", "\"{}\" is not a valid rate; write it like 20/s")
             .as(text -> Integer.valueOf(text.replace("/s", "")), rate -> rate + "/s");
-    private static final Form<String> SEEDS = Form.text(
+    private static final ValueFormat<String> SEEDS = ValueFormat.text(
             "0..999", "[0-9]{1,18}\\.\\.[0-9]{1,18}", "\"{}\" is not a valid range of seeds; write it like 0..999");
 
-    private static final Cluster THREE = Cluster.DEFAULT;
-    static final Block<Cluster> CLUSTER = new Block<>(
+    private static final Cluster DEFAULT_CLUSTER = Cluster.DEFAULT;
+    static final BlockFormat<Cluster> CLUSTER = new BlockFormat<>(
             "cluster",
             ScenarioFormat::cluster,
             List.of(
-                    Key.of("algorithm", Forms.TEXT, THREE, Cluster::algorithm),
-                    Key.of("safety", LEVEL, THREE, Cluster::safety),
-                    Key.optional("nodes", Form.number("nodes", 1, Scenario.MAX_NODES), null, ScenarioFormat::count),
-                    Key.optional("ids", Forms.IDS, null, cluster -> count(cluster) == null ? cluster.ids() : null),
-                    Key.optional("shuffle", Forms.YES_OR_NO, false, Cluster::shuffled),
-                    Key.of("down", Forms.IDS, THREE, Cluster::down),
-                    Key.of("heartbeat", Forms.DURATION.or("off", 0L), THREE, Cluster::heartbeatNanos),
-                    Key.of("timeout", Forms.DURATION, THREE, Cluster::timeoutNanos),
-                    Key.of("lease", Forms.DURATION, THREE, Cluster::leaseNanos),
-                    Key.of("preemption", PREEMPTION, THREE, it -> new Preemption(it.preemption(), it.holdDownNanos())),
-                    Key.optional("starters", STARTERS, Starters.AS_IT_COMES, Cluster::starters),
-                    Key.optional("initial-leader", Forms.ID, null, Cluster::initialLeader),
-                    Key.optional("without", Forms.TEXT.list(), List.of(), Cluster::without),
-                    Key.optional("detector", DETECTOR, Detector.TIMEOUT, Cluster::detector),
-                    Key.optional(
+                    KeyFormat.of("algorithm", ValueFormats.TEXT, DEFAULT_CLUSTER, Cluster::algorithm),
+                    KeyFormat.of("safety", LEVEL, DEFAULT_CLUSTER, Cluster::safety),
+                    KeyFormat.optional(
+                            "nodes", ValueFormat.number("nodes", 1, Scenario.MAX_NODES), null, ScenarioFormat::count),
+                    KeyFormat.optional(
+                            "ids", ValueFormats.IDS, null, cluster -> count(cluster) == null ? cluster.ids() : null),
+                    KeyFormat.optional("shuffle", ValueFormats.YES_OR_NO, false, Cluster::shuffled),
+                    KeyFormat.of("down", ValueFormats.IDS, DEFAULT_CLUSTER, Cluster::down),
+                    KeyFormat.of(
+                            "heartbeat", ValueFormats.DURATION.or("off", 0L), DEFAULT_CLUSTER, Cluster::heartbeatNanos),
+                    KeyFormat.of("timeout", ValueFormats.DURATION, DEFAULT_CLUSTER, Cluster::timeoutNanos),
+                    KeyFormat.of("lease", ValueFormats.DURATION, DEFAULT_CLUSTER, Cluster::leaseNanos),
+                    KeyFormat.of(
+                            "preemption",
+                            PREEMPTION,
+                            DEFAULT_CLUSTER,
+                            it -> new Preemption(it.preemption(), it.holdDownNanos())),
+                    KeyFormat.optional("starters", STARTERS, Starters.AS_IT_COMES, Cluster::starters),
+                    KeyFormat.optional("initial-leader", ValueFormats.ID, null, Cluster::initialLeader),
+                    KeyFormat.optional("without", ValueFormats.TEXT.list(), List.of(), Cluster::without),
+                    KeyFormat.optional("detector", DETECTOR, Detector.TIMEOUT, Cluster::detector),
+                    KeyFormat.optional(
                             "settings",
                             SETTINGS,
                             List.of(),
                             it -> List.copyOf(it.settings().entrySet())),
-                    Key.optional("stagger", Forms.YES_OR_NO, true, Cluster::staggers),
-                    Key.optional("fixed-resend", Forms.YES_OR_NO, false, Cluster::fixedResend),
-                    Key.optional("from-zero", Forms.YES_OR_NO, false, Cluster::fromZero),
-                    Key.optional("legacy-textbook", Forms.YES_OR_NO, false, Cluster::legacyTextbook)));
+                    KeyFormat.optional("stagger", ValueFormats.YES_OR_NO, true, Cluster::staggers),
+                    KeyFormat.optional("fixed-resend", ValueFormats.YES_OR_NO, false, Cluster::fixedResend),
+                    KeyFormat.optional("from-zero", ValueFormats.YES_OR_NO, false, Cluster::fromZero),
+                    KeyFormat.optional("legacy-textbook", ValueFormats.YES_OR_NO, false, Cluster::legacyTextbook)));
 
-    private static final Block<Network> NETWORK = NetworkFormat.NETWORK;
+    private static final BlockFormat<Network> NETWORK = NetworkFormat.NETWORK;
 
-    private static final Block<Clocks> CLOCKS = Block.of(
+    private static final BlockFormat<Clocks> CLOCKS = BlockFormat.of(
             "clocks",
             Clocks::new,
-            Key.of("drift", Forms.SHARE, Clocks.PERFECT, Clocks::driftPpb),
-            Key.of("skew", Forms.TIME, Clocks.PERFECT, Clocks::skewNanos));
+            KeyFormat.of("drift", ValueFormats.SHARE, Clocks.PERFECT, Clocks::driftPpb),
+            KeyFormat.of("skew", ValueFormats.TIME, Clocks.PERFECT, Clocks::skewNanos));
 
-    private static final Block<Storage> STORAGE = Block.of(
+    private static final BlockFormat<Storage> STORAGE = BlockFormat.of(
             "storage",
             Storage::new,
-            Key.of("sync", Forms.LATENCY, Storage.NORMAL, Storage::sync),
-            Key.of("lose-unsynced", Forms.YES_OR_NO, Storage.NORMAL, Storage::loseUnsynced),
-            Key.of("torn-writes", Forms.YES_OR_NO, Storage.NORMAL, Storage::tornWrites),
-            Key.of("in-place", Forms.YES_OR_NO, Storage.NORMAL, Storage::inPlace));
+            KeyFormat.of("sync", ValueFormats.LATENCY, Storage.NORMAL, Storage::sync),
+            KeyFormat.of("lose-unsynced", ValueFormats.YES_OR_NO, Storage.NORMAL, Storage::loseUnsynced),
+            KeyFormat.of("torn-writes", ValueFormats.YES_OR_NO, Storage.NORMAL, Storage::tornWrites),
+            KeyFormat.of("in-place", ValueFormats.YES_OR_NO, Storage.NORMAL, Storage::inPlace));
 
-    private static final Block<Workload> WORKLOAD = Block.of(
+    private static final BlockFormat<Workload> WORKLOAD = BlockFormat.of(
             "workload",
             Workload::new,
-            Key.written("app", Forms.TEXT, "none", Workload::app),
-            Key.written("clients", Form.number("clients", 0, 10_000), 1, Workload::clients),
-            Key.written("rate", RATE, 10, Workload::perSecond),
-            Key.written("fencing", Forms.YES_OR_NO, true, Workload::fencing));
+            KeyFormat.written("app", ValueFormats.TEXT, "none", Workload::app),
+            KeyFormat.written("clients", ValueFormat.number("clients", 0, 10_000), 1, Workload::clients),
+            KeyFormat.written("rate", RATE, 10, Workload::perSecond),
+            KeyFormat.written("fencing", ValueFormats.YES_OR_NO, true, Workload::fencing));
 
-    private static final Form<Sweep> SWEEP = new Form<>(
+    private static final ValueFormat<Sweep> SWEEP = new ValueFormat<>(
             "{ nodes: [3, 5] }",
             ScenarioFormat::sweep,
             ScenarioFormat::text,
             "{'type': 'object', 'properties': {'seeds': " + SEEDS.schema()
                     + "}, 'additionalProperties': {'type': ['array', 'object']}}");
 
-    private static final Scenario MINUTE = Scenario.of("unnamed", "election");
-    static final Block<Scenario> SCENARIO = new Block<>(
+    private static final Scenario DEFAULT_SCENARIO = Scenario.of("unnamed", "election");
+    static final BlockFormat<Scenario> SCENARIO = new BlockFormat<>(
             "scenario",
             v -> new Scenario(
                     v.next(), v.next(), v.next(), v.next(), v.next(), v.next(), v.next(), v.next(), v.next(), v.next(),
                     v.next(), v.next(), v.next()),
             List.of(
-                    Key.of("name", Forms.TEXT, MINUTE, Scenario::name),
-                    Key.of("system", Forms.TEXT, MINUTE, Scenario::system),
-                    Key.of(
+                    KeyFormat.of("name", ValueFormats.TEXT, DEFAULT_SCENARIO, Scenario::name),
+                    KeyFormat.of("system", ValueFormats.TEXT, DEFAULT_SCENARIO, Scenario::system),
+                    KeyFormat.of(
                             "seed",
-                            Form.of("1", Long::valueOf, Object::toString, "{'type': 'integer'}"),
-                            MINUTE,
+                            ValueFormat.of("1", Long::valueOf, Object::toString, "{'type': 'integer'}"),
+                            DEFAULT_SCENARIO,
                             Scenario::seed),
-                    Key.of("until", Forms.DURATION, MINUTE, Scenario::untilNanos),
-                    Key.optional("warm-up", Forms.TIME, 0L, Scenario::warmUpNanos),
-                    Key.of("cluster", CLUSTER.inLines(), MINUTE, Scenario::cluster),
-                    Key.of("network", NETWORK.inBraces(), MINUTE, Scenario::network),
-                    Key.of("clocks", CLOCKS.inBraces(), MINUTE, Scenario::clocks),
-                    Key.of("storage", STORAGE.inBraces(), MINUTE, Scenario::storage),
-                    Key.of("faults", FaultFormat.FAULT.lines(), MINUTE, Scenario::faults),
-                    Key.of("workload", WORKLOAD.inBraces(), MINUTE, Scenario::workload),
-                    Key.optional("expect", ExpectFormat.EXPECT, Expect.NOTHING, Scenario::expect),
-                    Key.optional("sweep", SWEEP, Sweep.NONE, Scenario::sweep)));
+                    KeyFormat.of("until", ValueFormats.DURATION, DEFAULT_SCENARIO, Scenario::untilNanos),
+                    KeyFormat.optional("warm-up", ValueFormats.TIME, 0L, Scenario::warmUpNanos),
+                    KeyFormat.of("cluster", CLUSTER.inLines(), DEFAULT_SCENARIO, Scenario::cluster),
+                    KeyFormat.of("network", NETWORK.inBraces(), DEFAULT_SCENARIO, Scenario::network),
+                    KeyFormat.of("clocks", CLOCKS.inBraces(), DEFAULT_SCENARIO, Scenario::clocks),
+                    KeyFormat.of("storage", STORAGE.inBraces(), DEFAULT_SCENARIO, Scenario::storage),
+                    KeyFormat.of("faults", FaultFormat.FAULT.lines(), DEFAULT_SCENARIO, Scenario::faults),
+                    KeyFormat.of("workload", WORKLOAD.inBraces(), DEFAULT_SCENARIO, Scenario::workload),
+                    KeyFormat.optional("expect", ExpectFormat.EXPECT, Expect.NOTHING, Scenario::expect),
+                    KeyFormat.optional("sweep", SWEEP, Sweep.NONE, Scenario::sweep)));
 
     private ScenarioFormat() {}
 
@@ -155,7 +163,7 @@ public final class ScenarioFormat {
         }
         YamlTree labelled = NodeLabels.FROM_ZERO.toLabels(YamlTree.parse("the scenario", text));
         return labelled.keys().stream()
-                .map(key -> key + ": " + labelled.get(key).flow() + "\n")
+                .map(key -> key + ": " + labelled.get(key).toFlowStyle() + "\n")
                 .collect(Collectors.joining());
     }
 
@@ -168,16 +176,16 @@ public final class ScenarioFormat {
         Scenario scenario = readLabelled(root);
         if (!scenario.sweep().axes().isEmpty()) {
             // whether named nodes exist in a cluster of another size is checked when that point of the grid is run
-            YamlTree base = root.part(
+            YamlTree base = root.filterKeys(
                             key -> !Set.of("sweep", "faults", "expect").contains(key))
                     .without(List.of("cluster", "down"))
                     .without(List.of("cluster", "starters"))
                     .without(List.of("cluster", "initial-leader"));
-            YamlTree axes = root.get("sweep").part(key -> !key.equals("seeds"));
-            YamlTree whole = root.part(key -> !key.equals("sweep"));
+            YamlTree axes = root.get("sweep").filterKeys(key -> !key.equals("seeds"));
+            YamlTree whole = root.filterKeys(key -> !key.equals("sweep"));
             for (String key : axes.keys()) {
                 YamlTree changed = key.startsWith("faults.") || key.startsWith("expect.") ? whole : base;
-                values(axes.get(key)).forEach(value -> check(with(changed, key, value)));
+                values(axes.get(key)).forEach(value -> validateSweepPoint(with(changed, key, value)));
             }
         }
         return scenario;
@@ -201,7 +209,7 @@ public final class ScenarioFormat {
         } catch (UnreadFileException e) {
             throw e;
         } catch (ScenarioException e) {
-            throw new ScenarioException(NodeLabels.FROM_ZERO.mistake(e.getMessage()), e.path());
+            throw new ScenarioException(NodeLabels.FROM_ZERO.errorMessage(e.getMessage()), e.path());
         }
     }
 
@@ -210,58 +218,61 @@ public final class ScenarioFormat {
             return false;
         }
         YamlTree ids = cluster.get("ids");
-        return (cluster.has("from-zero") && Forms.YES_OR_NO.read().apply(cluster.get("from-zero")))
+        return (cluster.has("from-zero") && ValueFormats.YES_OR_NO.read().apply(cluster.get("from-zero")))
                 || (ids != null && ids.isList() && ids.items().stream().anyMatch(id -> id.is("0")));
     }
 
-    private static void check(YamlTree point) {
+    private static void validateSweepPoint(YamlTree point) {
         try {
             readLabelled(point);
         } catch (UnreadFileException e) {
-            // a recorded run contains the files of its own point only, and needs no others
+            // Ignored: a recorded run embeds only the data files of its own sweep point, and needs no others.
         }
     }
 
-    /** Replaces a value in the text of a scenario. The key may be given by its last part alone. */
+    /**
+     * Replaces a value in the text of a scenario. The key may be abbreviated, such as {@code nodes} for
+     * {@code cluster.nodes}.
+     */
     public static YamlTree with(YamlTree root, String key, YamlTree value) {
-        List<String> path = value.place(() -> path(key));
+        List<String> path = value.withPosition(() -> path(key));
         List<String> other = path.equals(List.of("cluster", "nodes"))
                 ? List.of("cluster", "ids")
                 : path.equals(List.of("cluster", "ids")) ? List.of("cluster", "nodes") : path;
         return root.without(other).with(path, value);
     }
 
-    /** The value of a key as canonical YAML on one line, with the content of files. */
+    /** Returns the value of a key as canonical YAML on one line, with the content of files. */
     public static String value(Scenario scenario, String key) {
         YamlTree value = YamlTree.parse("the scenario", write(scenario));
         for (String part : path(key)) {
             value = value.isList() ? value.items().get(Integer.parseInt(part)) : value.get(part);
         }
-        return value.flow();
+        return value.toFlowStyle();
     }
 
     /** Returns those of these keys, such as {@code cluster.down}, whose values differ from their defaults. */
     public static List<String> given(Scenario scenario, List<String> keys) {
         return keys.stream()
                 .filter(key -> key.startsWith("cluster.")
-                        ? differs(CLUSTER, key.substring("cluster.".length()), scenario.cluster(), THREE)
-                        : differs(SCENARIO, key, scenario, MINUTE))
+                        ? differs(CLUSTER, key.substring("cluster.".length()), scenario.cluster(), DEFAULT_CLUSTER)
+                        : differs(SCENARIO, key, scenario, DEFAULT_SCENARIO))
                 .toList();
     }
 
-    private static <T> boolean differs(Block<T> block, String name, T one, T other) {
-        Key<? super T, ?> key = block.keys().get(block.names().indexOf(name));
+    private static <T> boolean differs(BlockFormat<T> block, String name, T one, T other) {
+        KeyFormat<? super T, ?> key = block.keys().get(block.names().indexOf(name));
         return !Objects.equals(key.get().apply(one), key.get().apply(other));
     }
 
-    /** The full path of a key, which may be given by its last part alone. */
+    /** Returns the full path of a key, which may be given by its last part alone. */
     static List<String> path(String key) {
         List<String> path = List.of(key.split("\\.", -1));
         if (SCENARIO.names().contains(path.get(0))) {
             return path;
         }
         List<String> all = new ArrayList<>(SCENARIO.names());
-        for (Block<?> block : List.of(CLOCKS, CLUSTER, NETWORK, STORAGE, WORKLOAD)) {
+        for (BlockFormat<?> block : List.of(CLOCKS, CLUSTER, NETWORK, STORAGE, WORKLOAD)) {
             if (block.names().contains(key)) {
                 return List.of(block.what(), key);
             }
@@ -271,28 +282,29 @@ public final class ScenarioFormat {
         throw new ScenarioException("unknown key \"" + key + "\"" + SimilarWord.hint(key, all));
     }
 
-    /** The JSON Schema of scenario files. */
+    /** Returns the JSON Schema of scenario files. */
     public static String schema() {
-        String definitions = Form.DEFINITIONS.entrySet().stream()
+        String definitions = ValueFormat.DEFINITIONS.entrySet().stream()
                 .map(each -> "'" + each.getKey() + "': " + each.getValue().get())
                 .collect(Collectors.joining(", "));
         return ("{'$schema': 'https://json-schema.org/draft/2020-12/schema', 'title': 'Regente scenario', '$defs': {"
-                        + definitions + "}, " + Block.schema(SCENARIO.keys()).substring(1))
+                        + definitions + "}, "
+                        + BlockFormat.schema(SCENARIO.keys()).substring(1))
                 .replace('\'', '"');
     }
 
-    /** The number of nodes, if their ids are 1 to that number. */
+    /** Returns the number of nodes if their ids are 1 to that number, in order; otherwise null. */
     private static Integer count(Cluster cluster) {
         int size = cluster.ids().size();
         return cluster.ids().equals(Cluster.ids(size)) ? size : null;
     }
 
-    private static Cluster cluster(Block.Values v) {
+    private static Cluster cluster(BlockFormat.Values v) {
         String algorithm = v.next();
         String safety = v.next();
         Integer nodes = v.next();
         List<NodeId> given = v.next();
-        List<NodeId> ids = given != null ? given : nodes != null ? Cluster.ids(nodes) : THREE.ids();
+        List<NodeId> ids = given != null ? given : nodes != null ? Cluster.ids(nodes) : DEFAULT_CLUSTER.ids();
         boolean shuffled = v.next();
         List<NodeId> down = v.next();
         long heartbeat = v.next();
@@ -312,17 +324,17 @@ public final class ScenarioFormat {
                 detector, shuffled, settings, v.next(), v.next(), v.next(), v.next());
     }
 
-    /** The values of an axis: a list, or a map with a name for each. */
+    /** Returns the values of a sweep axis, which is either a list or a map with a name for each value. */
     private static List<YamlTree> values(YamlTree axis) {
         return axis.isMap() ? axis.keys().stream().map(axis::get).toList() : axis.items();
     }
 
     private static Sweep sweep(YamlTree tree) {
         List<Sweep.Axis> axes = new ArrayList<>();
-        for (String key : tree.part(each -> !each.equals("seeds")).keys()) {
+        for (String key : tree.filterKeys(each -> !each.equals("seeds")).keys()) {
             String path = String.join(".", tree.key(key).as(ScenarioFormat::path));
             List<String> values =
-                    values(tree.get(key)).stream().map(YamlTree::flow).toList();
+                    values(tree.get(key)).stream().map(YamlTree::toFlowStyle).toList();
             axes.add(new Sweep.Axis(
                     path, values, tree.get(key).isMap() ? tree.get(key).keys() : values));
         }

@@ -1,10 +1,11 @@
 package dev.regente.sim.scenario;
 
 /**
- * A value that replaces one of a scenario, as in {@code --set} and sweeps.
+ * An override of one value in a scenario, as given with {@code --set} or by a sweep.
  *
- * @param key with dots: {@code cluster.safety}, {@code faults.0.at}; the last part alone where no two keys share it
- * @param value YAML
+ * @param key a dotted path such as {@code cluster.safety} or {@code faults.0.at}; the last segment is enough if it is
+ *     unique
+ * @param value the new value, in YAML
  */
 public record ScenarioSetting(String key, String value) {
 

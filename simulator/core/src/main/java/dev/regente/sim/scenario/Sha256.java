@@ -2,7 +2,10 @@ package dev.regente.sim.scenario;
 
 import java.util.Arrays;
 
-/** SHA-256 as FIPS 180-4 defines it. Browsers offer it only asynchronously. */
+/**
+ * An implementation of SHA-256 (FIPS 180-4). This module needs its own because it also runs in browsers, which offer
+ * the hash only through an asynchronous API.
+ */
 public final class Sha256 {
     private static final int[] ROUNDS = {
         0x428a2f98, 0x71374491, 0xb5c0fbcf, 0xe9b5dba5, 0x3956c25b, 0x59f111f1, 0x923f82a4, 0xab1c5ed5, //
@@ -23,7 +26,7 @@ public final class Sha256 {
 
     private Sha256() {}
 
-    /** The hash in hexadecimal. */
+    /** Returns the hash in hexadecimal. */
     public static String of(byte[] message) {
         Sha256 sha = new Sha256();
         int length = message.length;

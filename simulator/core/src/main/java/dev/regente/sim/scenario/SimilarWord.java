@@ -7,7 +7,10 @@ import java.util.Optional;
 public final class SimilarWord {
     private SimilarWord() {}
 
-    /** The known word with the smallest edit distance, if that is small, or one that begins like this; the first of several. */
+    /**
+     * Returns the known word with the smallest edit distance, if that distance is small. Otherwise returns a known word
+     * that starts with {@code word}, if any. In a tie, the first one wins.
+     */
     public static Optional<String> of(String word, List<String> known) {
         String nearest = null;
         int least = Math.max(2, word.length() / 3) + 1;
@@ -23,12 +26,12 @@ public final class SimilarWord {
                 : known.stream().filter(each -> each.startsWith(word)).findFirst();
     }
 
-    /** The suggestion as the end of an error message; empty if no word is similar. */
+    /** Returns the suggestion as the end of an error message; empty if no word is similar. */
     public static String hint(String word, List<String> known) {
         return of(word, known).map(near -> "; did you mean \"" + near + "\"?").orElse("");
     }
 
-    /** The Levenshtein distance. */
+    /** Returns the Levenshtein distance. */
     private static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Draws fault schedules from every kind of fault that has a moment. Each schedule leaves out some of the kinds (swarm
- * mode; Groce and others, "Swarm testing", ISSTA 2012), and more often those under which fewer properties hold: faults
- * of single messages, clocks beyond their bounds, a process under the id of another node.
+ * Generates a fault schedule for swarm testing (Groce and others, "Swarm testing", ISSTA 2012): each schedule uses only
+ * a random subset of the kinds of faults. Kinds that void many guarantees are included less often: faults of individual
+ * messages, clocks beyond their drift bound, and a process under the id of another node.
  */
 final class SwarmSchedule {
     private static final long MILLI = 1_000_000;
@@ -96,18 +96,22 @@ final class SwarmSchedule {
 
     private void addFault(Kind kind, long at, long lasting) {
         switch (kind) {
-            case CRASH -> faults.add(new Fault.Crash(at, anyTarget(), coin(), lasting));
-            case CRASH_LEADER -> faults.add(new Fault.Crash(at, Target.Then.LEADER, coin(), lasting));
-            case POWER_CUT -> faults.add(new Fault.Crash(at, Target.Then.ALL, coin(), lasting));
-            case DISK_LOSS -> diskLoss(at, lasting);
+            case CRASH -> faults.add(new Fault.Crash(at, anyTarget(), flipCoin(), lasting));
+            case CRASH_LEADER -> faults.add(new Fault.Crash(at, Target.Then.LEADER, flipCoin(), lasting));
+            case POWER_CUT -> faults.add(new Fault.Crash(at, Target.Then.ALL, flipCoin(), lasting));
+            case DISK_LOSS -> addDiskLoss(at, lasting);
             case PAUSE -> faults.add(new Fault.Pause(at, anyTarget(), lasting));
             case PAUSE_LEADER -> faults.add(new Fault.Pause(at, Target.Then.LEADER, lasting));
             case PARTITION -> faults.add(new Fault.Partition(at, FaultSchedules.split(nodes, draw), at + lasting));
-            case CUT -> faults.add(new Fault.Cut(at, anyLink(coin()), lasting));
+            case CUT -> faults.add(new Fault.Cut(at, anyLink(flipCoin()), lasting));
             case ISOLATE -> faults.add(new Fault.Cut(at, LinkPattern.ofNode(anyNode()), lasting));
             case FLAP_LINK ->
                 faults.add(new Fault.FlapLink(
-                        at, coin() ? LinkPattern.ofNode(anyNode()) : anyLink(true), flapNanos(), flapNanos(), lasting));
+                        at,
+                        flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(true),
+                        flapNanos(),
+                        flapNanos(),
+                        lasting));
             case FLAP_NODE -> faults.add(new Fault.FlapNode(at, anyTarget(), flapNanos(), flapNanos(), lasting));
             case SLOW_NODE ->
                 faults.add(new Fault.SlowNode(at, anyTarget(), draw.between(MILLI / 10, 20 * MILLI), lasting));
@@ -119,14 +123,15 @@ final class SwarmSchedule {
                 faults.add(new Fault.Crash(at + lasting, one, true, MILLI));
             }
             case CLOG ->
-                faults.add(new Fault.Clog(at, coin() ? LinkPattern.ofNode(anyNode()) : anyLink(coin()), lasting));
+                faults.add(
+                        new Fault.Clog(at, flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(flipCoin()), lasting));
             case SLOW_LINK ->
-                faults.add(new Fault.SlowLink(at, anyLink(coin()), draw.between(MILLI, 500 * MILLI), lasting));
-            case DROP -> match(at, Fault.Action.DROP, lasting);
-            case DELAY -> match(at, Fault.Action.DELAY, lasting);
-            case DUPLICATE -> match(at, Fault.Action.DUPLICATE, lasting);
-            case CORRUPT -> match(at, Fault.Action.CORRUPT, lasting);
-            case HOLD -> match(at, Fault.Action.HOLD, lasting);
+                faults.add(new Fault.SlowLink(at, anyLink(flipCoin()), draw.between(MILLI, 500 * MILLI), lasting));
+            case DROP -> addMessageFault(at, Fault.Action.DROP, lasting);
+            case DELAY -> addMessageFault(at, Fault.Action.DELAY, lasting);
+            case DUPLICATE -> addMessageFault(at, Fault.Action.DUPLICATE, lasting);
+            case CORRUPT -> addMessageFault(at, Fault.Action.CORRUPT, lasting);
+            case HOLD -> addMessageFault(at, Fault.Action.HOLD, lasting);
             case SUSPEND -> faults.add(new Fault.Suspend(at, anyTarget(), lasting));
             case JUMP_CLOCK -> faults.add(new Fault.JumpClock(at, anyTarget(), draw.between(MILLI, 5_000 * MILLI)));
             case DRIFT_CLOCK -> {
@@ -134,12 +139,12 @@ final class SwarmSchedule {
                 faults.add(new Fault.DriftClock(at, one, draw.between(0, 2 * MAX_DRIFT_PPB) - MAX_DRIFT_PPB));
                 faults.add(new Fault.DriftClock(at + lasting, one, 0));
             }
-            case WRONG_ID -> wrongId(at, lasting);
+            case WRONG_ID -> addWrongId(at, lasting);
             case DISK_RETURN -> faults.add(new Fault.Restore(at, anyTarget(), draw.between(MILLI, MILLI + at), false));
         }
     }
 
-    private void diskLoss(long at, long lasting) {
+    private void addDiskLoss(long at, long lasting) {
         Target one = Target.of(anyNode());
         faults.add(new Fault.Crash(at, one, true, 0));
         if (limits.wipes()) {
@@ -149,20 +154,21 @@ final class SwarmSchedule {
     }
 
     /** Restarts a process under the id of another node, and later under its own. */
-    private void wrongId(long at, long lasting) {
+    private void addWrongId(long at, long lasting) {
         NodeId node = anyNode();
         List<NodeId> others = nodes.stream().filter(id -> !id.equals(node)).toList();
         if (!others.isEmpty()) {
             Target one = Target.of(node);
-            faults.add(new Fault.Crash(at, one, coin(), 0));
+            faults.add(new Fault.Crash(at, one, flipCoin(), 0));
             faults.add(new Fault.Restart(at + MILLI, one, others.get(draw.choose(others.size()))));
-            faults.add(new Fault.Crash(at + MILLI + lasting, one, coin(), MILLI));
+            faults.add(new Fault.Crash(at + MILLI + lasting, one, flipCoin(), MILLI));
         }
     }
 
-    /** Picks all messages of a link or of a node for a while, or one of them. */
-    private void match(long at, Fault.Action action, long lasting) {
-        MessagePattern messages = new MessagePattern(null, coin() ? LinkPattern.ofNode(anyNode()) : anyLink(coin()));
+    /** Adds a fault that for a while affects either all messages of a link or node, or just one of them. */
+    private void addMessageFault(long at, Fault.Action action, long lasting) {
+        MessagePattern messages =
+                new MessagePattern(null, flipCoin() ? LinkPattern.ofNode(anyNode()) : anyLink(flipCoin()));
         int nth = draw.choose(2) * (1 + draw.choose(5));
         long by = action == Fault.Action.DELAY ? draw.between(MILLI, 1_000 * MILLI) : 0;
         faults.add(new Fault.Match(at, messages, nth, action, by, lasting));
@@ -171,7 +177,7 @@ final class SwarmSchedule {
         }
     }
 
-    private boolean coin() {
+    private boolean flipCoin() {
         return draw.choose(2) == 1;
     }
 

@@ -5,22 +5,23 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A grid of scenarios: every value of every axis with every other, each with every seed.
+ * A parameter sweep: the scenario is run for every combination of the axes' values, and each combination with every
+ * seed.
  *
  * @param axes in the order of the file; the last one varies fastest
  * @param firstSeed the first seed
  * @param lastSeed the last one, included
  */
 public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
-    /** One point: the scenario as it is, with seeds 0 to 99. */
+    /** The default: no axes, and the seeds 0 to 99. */
     public static final Sweep NONE = new Sweep(List.of(), 0, 99);
 
     /**
      * One key with its values.
      *
-     * @param key as {@code --set} takes it
-     * @param values as {@code --set} takes them
-     * @param names what the results call them; the values themselves if the scenario gives no names
+     * @param key the scenario key, written as for {@code --set}
+     * @param values the values, written as for {@code --set}
+     * @param names the labels of the values in results; the values themselves if the scenario gives no names
      */
     public record Axis(String key, List<String> values, List<String> names) {
         /** Creates an axis whose values have no other names. */
@@ -48,13 +49,13 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
             }
         }
 
-        /** A part of the digest of a sweep, so it stays as released for an axis without names. */
+        /** This text is hashed into the digest of a sweep, so it must not change for an axis without names. */
         @Override
         public String toString() {
             return "Axis[key=" + key + ", values=" + values + (names.equals(values) ? "]" : ", names=" + names + "]");
         }
 
-        /** The full key, even if it was given in short. */
+        /** Returns the full path of the key, even if it was abbreviated. */
         private String fullKey() {
             try {
                 return String.join(".", ScenarioFormat.path(key));
@@ -64,7 +65,10 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
     }
 
-    /** Makes a defensive copy; rejects an empty range of seeds, and a key on two axes, of which one would be lost. */
+    /**
+     * Makes a defensive copy; rejects an empty range of seeds, and a key that appears on two axes, because one axis
+     * would override the other.
+     */
     public Sweep {
         axes = List.copyOf(axes);
         Set<String> keys = new HashSet<>(); // never iterated: its order is undefined
@@ -79,7 +83,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         }
     }
 
-    /** The number of points of the grid. */
+    /** Returns the number of points of the grid. */
     public long points() {
         long points = 1;
         for (Axis axis : axes) {
@@ -88,7 +92,7 @@ public record Sweep(List<Axis> axes, long firstSeed, long lastSeed) {
         return points;
     }
 
-    /** The number of seeds for each point. */
+    /** Returns the number of seeds for each point. */
     public long seeds() {
         return lastSeed - firstSeed + 1;
     }

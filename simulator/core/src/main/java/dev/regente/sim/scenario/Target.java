@@ -4,7 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import java.util.List;
 import java.util.Locale;
 
-/** The nodes that a fault hits. */
+/** Selects the nodes that a fault affects: either fixed ids, or nodes that are determined when the fault happens. */
 public sealed interface Target {
 
     /** The nodes with these ids. */
@@ -36,7 +36,7 @@ public sealed interface Target {
         }
     }
 
-    /** One node. */
+    /** Returns a target that consists of one node. */
     static Target of(NodeId id) {
         return new Ids(List.of(id));
     }

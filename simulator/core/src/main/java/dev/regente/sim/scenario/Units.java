@@ -4,7 +4,10 @@ import java.math.BigDecimal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations like {@code 500ms} and shares like {@code 1%} or {@code 200ppm}, exact in integers both ways. */
+/**
+ * Parses and formats durations like {@code 500ms} and proportions like {@code 1%} or {@code 200ppm}. Values are
+ * integers, so no conversion loses precision.
+ */
 public final class Units {
     private static final Pattern DURATION = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,9})?)(ns|us|ms|s|m|h)");
     private static final Pattern SHARE = Pattern.compile("([0-9]{1,18}(?:\\.[0-9]{1,7})?)(%|ppm|ppb)");

@@ -1,6 +1,6 @@
 package dev.regente.sim.scenario;
 
-/** Thrown if a scenario names a file where none can be read, as in a browser or a recorded run. */
+/** Thrown when a scenario refers to a data file but files cannot be read, as in a browser or inside a recorded run. */
 final class UnreadFileException extends ScenarioException {
     UnreadFileException(ScenarioException withPosition) {
         super(withPosition.getMessage(), null);

@@ -5,7 +5,10 @@ import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
-/** The scalars and brackets of a YAML text, one after the other. */
+/**
+ * A cursor over SnakeYAML's parser events that yields only content: scalars, aliases, and the starts and ends of lists
+ * and maps.
+ */
 final class YamlEvents {
     private final ParserImpl parser;
     private Event current;
@@ -31,7 +34,7 @@ final class YamlEvents {
         return null;
     }
 
-    /** The current event. */
+    /** Returns the current event. */
     Event current() {
         return current;
     }

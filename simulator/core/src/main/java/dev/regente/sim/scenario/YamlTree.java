@@ -27,7 +27,10 @@ public final class YamlTree {
     private static final Pattern PLAIN = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.%()/> -]*");
     private static final Pattern TAB = Pattern.compile("(?m)^[ ]*\t");
 
-    /** Text that was copied from a web page may have these, and YAML takes them for letters. */
+    /**
+     * Matches no-break spaces. Text copied from a web page often contains them, and YAML does not treat them as white
+     * space.
+     */
     private static final Pattern NO_BREAK_SPACE = Pattern.compile("[\u00A0\u2007\u202F]");
 
     private static final String REPLACE_SPACE = "a no-break space (U+00A0 or similar); replace it with a normal space";
@@ -40,14 +43,14 @@ public final class YamlTree {
     /**
      * A position; for a setting on the command line only the source is known.
      *
-     * @param files reads the files that the text names; null if it must stand alone
+     * @param files reads the files that the text names; null if the text may not refer to files
      */
     private record Place(String source, DataFiles files, int line, int column) {
         Place at(Mark mark) {
             return new Place(source, files, mark.getLine() + 1, mark.getColumn() + 1);
         }
 
-        /** The position of an event in this text; for a setting on the command line, this place itself. */
+        /** Returns the position of an event in this text; for a setting on the command line, this place itself. */
         Place inside(Event event) {
             return line > 0 ? at(event.getStartMark()) : this;
         }
@@ -77,7 +80,7 @@ public final class YamlTree {
         return parse(source, yaml, null);
     }
 
-    /** Parses a text. Values that name files get their content from there; null if there are no files. */
+    /** Parses a text that may refer to data files. {@code files} reads them, and is null if files are not allowed. */
     public static YamlTree parse(String source, String yaml, DataFiles files) {
         YamlEvents events = new YamlEvents(yaml);
         try {
@@ -93,7 +96,7 @@ public final class YamlTree {
             }
             return tree;
         } catch (YAMLException e) {
-            throw notYaml(source, yaml, e);
+            throw syntaxError(source, yaml, e);
         }
     }
 
@@ -110,8 +113,11 @@ public final class YamlTree {
         }
     }
 
-    /** Converts the parser's message: lines with a context and a problem, each with a position and a quotation. */
-    private static ScenarioException notYaml(String source, String yaml, YAMLException e) {
+    /**
+     * Converts a SnakeYAML error, which has several lines with positions and quoted source, into a one-line message
+     * with a position.
+     */
+    private static ScenarioException syntaxError(String source, String yaml, YAMLException e) {
         Matcher tab = TAB.matcher(yaml);
         if (tab.find()) {
             int line = yaml.substring(0, tab.end()).split("\n").length;
@@ -148,7 +154,11 @@ public final class YamlTree {
         return ScenarioException.at(source, line, column, "this is not YAML: " + words);
     }
 
-    /** @param key the position of this value's key, for errors that concern a whole block */
+    /**
+     * Parses the value that begins at the current event.
+     *
+     * @param key the position of this value's key, for errors that concern a whole block
+     */
     private static YamlTree parse(YamlEvents events, int depth, Place key) {
         Event begin = events.current();
         boolean collection = begin.is(Event.ID.MappingStart) || begin.is(Event.ID.SequenceStart);
@@ -184,7 +194,7 @@ public final class YamlTree {
         return new YamlTree(here, text, null, null);
     }
 
-    /** A copy with another value at this path; missing maps on the path are created. */
+    /** Returns a copy with another value at this path; missing maps on the path are created. */
     YamlTree with(List<String> path, YamlTree value) {
         if (path.isEmpty()) {
             return value;
@@ -209,10 +219,10 @@ public final class YamlTree {
     }
 
     /**
-     * A copy with other texts and keys, at the same positions.
+     * Returns a copy in which every scalar and key is transformed, and all positions are kept.
      *
-     * @param path the keys above this value
-     * @param change gets the keys above a text or key, and that text or key
+     * @param path the keys that enclose this value
+     * @param change receives the enclosing keys and a scalar or key, and returns its replacement
      */
     YamlTree rewritten(List<String> path, BiFunction<List<String>, String, String> change) {
         if (items != null) {
@@ -235,14 +245,14 @@ public final class YamlTree {
         return new YamlTree(place, null, null, others);
     }
 
-    /** The part of this map with the wanted keys. */
-    YamlTree part(Predicate<String> wanted) {
+    /** Returns a copy of this map with only the wanted keys. */
+    YamlTree filterKeys(Predicate<String> wanted) {
         Map<String, Field> some = new LinkedHashMap<>();
         keys().stream().filter(wanted).forEach(key -> some.put(key, fields.get(key)));
         return new YamlTree(place, null, null, some);
     }
 
-    /** A copy without the value at this path. */
+    /** Returns a copy without the value at this path. */
     YamlTree without(List<String> path) {
         Field field = fields == null ? null : fields.get(path.get(0));
         if (field == null) {
@@ -268,7 +278,7 @@ public final class YamlTree {
                     error(
                             "the scenario refers to a file, but files cannot be read here; `sim run --record FILE` writes a copy of the scenario that includes the file's content"));
         }
-        return place(() -> read.apply(place.files()));
+        return withPosition(() -> read.apply(place.files()));
     }
 
     boolean isMap() {
@@ -279,7 +289,7 @@ public final class YamlTree {
         return items != null;
     }
 
-    /** The text of this single value. */
+    /** Returns the text of this single value. */
     public String text() {
         if (text == null) {
             throw error("a single value is expected here, not a list or map");
@@ -287,7 +297,7 @@ public final class YamlTree {
         return text;
     }
 
-    /** The items of this list. */
+    /** Returns the items of this list. */
     public List<YamlTree> items() {
         if (items == null) {
             throw error("a list is expected here, like [1, 2]");
@@ -295,7 +305,7 @@ public final class YamlTree {
         return items;
     }
 
-    /** The keys, in the order of the text. */
+    /** Returns the keys, in the order of the text. */
     public List<String> keys() {
         return List.copyOf(fields().keySet());
     }
@@ -307,31 +317,31 @@ public final class YamlTree {
         return fields;
     }
 
-    /** The value of this key, or null if it is absent. */
+    /** Returns the value of this key, or null if it is absent. */
     public YamlTree get(String key) {
         Field field = fields().get(key);
         return field == null ? null : field.value();
     }
 
-    /** Whether there is a value for this key. */
+    /** Returns whether there is a value for this key. */
     public boolean has(String key) {
         return get(key) != null;
     }
 
-    /** The value of this key, converted by {@code parse}, or the default. */
+    /** Returns the value of this key, converted by {@code parse}, or the default. */
     public <T> T get(String key, T otherwise, Function<String, T> parse) {
         YamlTree value = get(key);
         return value == null ? otherwise : value.as(parse);
     }
 
-    /** This single value, converted by {@code parse}. */
+    /** Returns this single value, converted by {@code parse}. */
     public <T> T as(Function<String, T> parse) {
         String value = text();
-        return place(() -> parse.apply(value));
+        return withPosition(() -> parse.apply(value));
     }
 
     /** Runs {@code create}; an error without a position gets that of this value. */
-    <T> T place(Supplier<T> create) {
+    <T> T withPosition(Supplier<T> create) {
         try {
             return create.get();
         } catch (NumberFormatException e) {
@@ -343,24 +353,24 @@ public final class YamlTree {
         }
     }
 
-    /** The value at this path, or the last one on the way to it. */
+    /** Returns the value at this path, or its deepest existing ancestor. */
     private YamlTree at(List<String> path) {
         YamlTree below =
                 path.isEmpty() ? null : items == null ? get(path.get(0)) : items.get(Integer.parseInt(path.get(0)));
         return below == null ? this : below.at(path.subList(1, path.size()));
     }
 
-    /** A key as a value of its own, in a map whose keys are values, such as moments. */
+    /** Returns a key of this map as a scalar with the key's position, for maps whose keys are data, such as times. */
     YamlTree key(String key) {
         return new YamlTree(fields.get(key).key(), key, null, null);
     }
 
-    /** Whether this is a single value with this text. */
+    /** Returns whether this is a single value with this text. */
     boolean is(String word) {
         return word.equals(text);
     }
 
-    /** Rejects every other key, and suggests the one that was probably meant. */
+    /** Rejects keys that are not in {@code known}, and suggests the key that was probably meant. */
     void allowOnly(List<String> known) {
         allowOnly(known, Map.of());
     }
@@ -378,14 +388,14 @@ public final class YamlTree {
     }
 
     /** Formats this value as YAML on one line. */
-    String flow() {
+    String toFlowStyle() {
         if (items != null) {
-            return items.stream().map(YamlTree::flow).collect(Collectors.joining(", ", "[", "]"));
+            return items.stream().map(YamlTree::toFlowStyle).collect(Collectors.joining(", ", "[", "]"));
         }
         if (fields != null) {
             return fields.entrySet().stream()
                     .map(field -> quote(field.getKey()) + ": "
-                            + field.getValue().value().flow())
+                            + field.getValue().value().toFlowStyle())
                     .collect(Collectors.joining(", ", "{ ", " }"));
         }
         return quote(text);

@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What exams ask about a run. Nodes are given by their labels.
+ * The result of a textbook election exercise: who won, how many messages were sent, and how long it took. Nodes are
+ * given by the labels that the user sees.
  *
  * @param leaders the nodes that lead at the end
- * @param dissenters the running nodes that do not follow the leader, if there is exactly one
+ * @param dissenters the running nodes that do not follow the leader; empty unless there is exactly one leader
  * @param rivals the nodes that ever led at the same time as another
- * @param sent the messages of each type, without heartbeats and acknowledgements, in the order of their first use
- * @param delivered how many of them reached a running node
- * @param routine the heartbeats and acknowledgements that were sent
+ * @param sent the number of messages of each type, without heartbeats and acknowledgements, in the order of first use
+ * @param delivered how many of those messages reached a running node
+ * @param routine the number of heartbeats and acknowledgements that were sent
  * @param turnaroundNanos for each election, the time from its start to its last message or decision
  * @param latencyNanos the time that every message takes; 0 if it varies
- * @param unfinished whether messages were still under way when the run ended
+ * @param unfinished whether messages were still in transit when the run ended
  */
 public record Answer(
         List<Integer> leaders,
@@ -28,7 +29,7 @@ public record Answer(
         long latencyNanos,
         boolean unfinished) {
 
-    /** Whether one node leads, and all running nodes follow it. */
+    /** Returns whether one node leads, and all running nodes follow it. */
     public boolean agreed() {
         return leaders.size() == 1 && dissenters.isEmpty();
     }

@@ -38,7 +38,10 @@ public final class AnswerRecorder implements Checker {
     private long electionStartNanos;
     /** Whether the nodes have agreed since the last election began. */
     private boolean decided = true;
-    /** Whether something has given cause for an election since the last message; a mere timeout continues the old one. */
+    /**
+     * Whether a fault, restart, request or suspicion has occurred since the last message. Only then can a new election
+     * begin; a timeout alone continues the previous election.
+     */
     private boolean disturbed = true;
 
     /** Creates a recorder for one run of this scenario. */
@@ -47,20 +50,23 @@ public final class AnswerRecorder implements Checker {
         algorithm = Algorithms.find(cluster);
         labels = NodeLabels.of(scenario);
         view = new LeaderView(cluster.initialLeader());
-        view.startsWith(cluster.ids(), cluster.down());
+        view.setInitialNodes(cluster.ids(), cluster.down());
         List<Latency> latencies = scenario.network().latencies();
         boolean constant = latencies.stream().allMatch(each -> each.isConstant() && each.equals(latencies.get(0)));
         latencyNanos = constant ? latencies.get(0).longestNanos() : 0;
     }
 
-    /** Whether a scenario runs an algorithm as courses teach it: one without heartbeats, or of the level {@code classic}. */
+    /**
+     * Returns whether a scenario runs an algorithm as courses teach it: one without heartbeats, or of the level
+     * {@code classic}.
+     */
     public static boolean isExercise(Scenario scenario) {
         Scenario.Cluster cluster = scenario.cluster();
         return scenario.system().equals("election")
                 && (cluster.heartbeatNanos() == 0 || cluster.safety().equals("classic"));
     }
 
-    /** Whether books count this message of this event. */
+    /** Returns whether textbooks count this message; they exclude heartbeats and acknowledgements. */
     boolean counts(Occurrence event, String type, Object message) {
         return LeaderView.PART.equals(event.part())
                 && !MessageLabel.isRoutine(type)
@@ -110,7 +116,7 @@ public final class AnswerRecorder implements Checker {
         };
     }
 
-    /** Returns whether the event sends a message that counts. */
+    /** Adds the event's sent messages to the totals. Returns whether any of them is an election message. */
     private boolean countSent(Occurrence event) {
         boolean sends = false;
         for (Occurrence.Sent each : event.sent()) {

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** How the arrows of one type of message look. Styles differ in their line too, so that they survive black and white. */
+/**
+ * The colour, width and dash pattern of the arrows for one message type. Styles differ in more than colour, so that
+ * they remain distinct in black-and-white print.
+ */
 record ArrowStyle(String colour, double width, String dashes) {
     private static final List<ArrowStyle> ALL = List.of(
             new ArrowStyle("#005a9c", 2, ""),
@@ -21,7 +24,7 @@ record ArrowStyle(String colour, double width, String dashes) {
     private static final Map<String, Integer> USUAL =
             Map.of("ELECTION", 0, "OK", 1, "ANSWER", 1, "COORDINATOR", 2, "ELECTED", 2);
 
-    /** Gives each type a style. The messages of the books look the same in every figure. */
+    /** Assigns a style to each message type. The standard textbook messages get the same style in every figure. */
     static Map<String, ArrowStyle> of(Collection<String> types) {
         Map<String, ArrowStyle> styles = new LinkedHashMap<>();
         List<ArrowStyle> free = new ArrayList<>(ALL);

@@ -12,18 +12,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The sentences about rounds and answers, in English or Portuguese. */
+/**
+ * Writes the captions of a textbook exercise in English or Portuguese: a description of each round, and the final
+ * result.
+ */
 public record Captions(boolean portuguese) {
     private static final int MAX_LISTED = 16;
 
     /** Returns the heading of a round, such as "Round 2 (1 ms)". */
     public String heading(Round round) {
         return round.number() == 0
-                ? say("Before the election", "Antes da eleição")
-                : say("Round ", "Rodada ") + round.number() + " (" + number(round.atNanos() / 1e6) + " ms)";
+                ? localize("Before the election", "Antes da eleição")
+                : localize("Round ", "Rodada ") + round.number() + " (" + number(round.atNanos() / 1e6) + " ms)";
     }
 
-    /** Tells a round. Nodes that do the same share a sentence. */
+    /** Describes a round in sentences. Nodes that do the same thing share a sentence. */
     public List<String> sentences(Round round) {
         Map<Step, Set<Integer>> othersByStep = new LinkedHashMap<>();
         round.steps().stream().sorted(Comparator.comparing(Step::action)).forEach(step -> othersByStep
@@ -46,7 +49,7 @@ public record Captions(boolean portuguese) {
 
     private String sentence(Step step, Set<Integer> nodes) {
         String pattern = portuguese ? inPortuguese(step.action()) : inEnglish(step.action());
-        // the message comes last, because a student's text may look like a placeholder
+        // {what} is replaced last, because a student's message text may itself look like a placeholder.
         return pattern.replaceAll("<([^|]*)\\|([^>]*)>", nodes.size() == 1 ? "$1" : "$2")
                 .replace("{nodes}", list(nodes))
                 .replace("{others}", list(step.others()))
@@ -100,13 +103,13 @@ public record Captions(boolean portuguese) {
         };
     }
 
-    /** Says who leads, how many messages were sent and how long it took, a line for each. */
+    /** Returns the result in lines: the leader, the number of messages, and the duration. */
     public List<String> answer(Answer answer) {
         List<String> lines = new ArrayList<>();
-        lines.add(say("Leader: ", "Líder: ") + leader(answer) + ".");
+        lines.add(localize("Leader: ", "Líder: ") + leader(answer) + ".");
         lines.add(messages(answer));
         if (answer.unfinished()) {
-            lines.add(say(
+            lines.add(localize(
                     "Turnaround: unknown; messages are still under way when the run ends.",
                     "Duração: desconhecida; ainda há mensagens em trânsito no fim da execução."));
         } else if (!answer.turnaroundNanos().isEmpty()) {
@@ -119,59 +122,65 @@ public record Captions(boolean portuguese) {
         if (answer.leaders().size() != 1) {
             return problem(answer).orElseThrow();
         }
-        String agreement = answer.agreed() ? say("; all running nodes agree", "; todos os nós ativos concordam") : "";
+        String agreement =
+                answer.agreed() ? localize("; all running nodes agree", "; todos os nós ativos concordam") : "";
         return answer.leaders().get(0)
                 + agreement
-                + problem(answer).map(text -> say(", but ", ", mas ") + text).orElse("");
+                + problem(answer)
+                        .map(text -> localize(", but ", ", mas ") + text)
+                        .orElse("");
     }
 
-    /** Says that nobody leads, that several lead or have led at once, or that not all agree; empty if all went well. */
+    /**
+     * Describes what went wrong: no leader, several leaders at once, or nodes that disagree. Returns empty if the
+     * election succeeded.
+     */
     public Optional<String> problem(Answer answer) {
         if (answer.leaders().isEmpty()) {
-            return Optional.of(say("nobody leads at the end", "ninguém lidera no fim"));
+            return Optional.of(localize("nobody leads at the end", "ninguém lidera no fim"));
         } else if (answer.leaders().size() > 1) {
             return Optional.of(list(answer.leaders())
-                    + say(" lead at the same time at the end", " lideram ao mesmo tempo no fim"));
+                    + localize(" lead at the same time at the end", " lideram ao mesmo tempo no fim"));
         }
         List<String> problems = new ArrayList<>();
         if (!answer.dissenters().isEmpty()) {
             String verb = answer.dissenters().size() == 1
-                    ? say(" does not follow ", " não reconhece ")
-                    : say(" do not follow ", " não reconhecem ");
+                    ? localize(" does not follow ", " não reconhece ")
+                    : localize(" do not follow ", " não reconhecem ");
             problems.add(list(answer.dissenters()) + verb + answer.leaders().get(0));
         }
         if (!answer.rivals().isEmpty()) {
             problems.add(list(answer.rivals())
-                    + say(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
+                    + localize(" led at the same time for a while", " chegaram a liderar ao mesmo tempo"));
         }
         return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 
     private String messages(Answer answer) {
-        String routine = say(" Not counted: ", " Fora da contagem: ")
+        String routine = localize(" Not counted: ", " Fora da contagem: ")
                 + answer.routine()
-                + say(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
+                + localize(" acknowledgements or heartbeats.", " confirmações ou batimentos.");
         return count(answer.sent()) + ", " + answer.delivered()
-                + say(" delivered.", answer.delivered() == 1 ? " entregue." : " entregues.")
+                + localize(" delivered.", answer.delivered() == 1 ? " entregue." : " entregues.")
                 + (answer.routine() == 0 ? "" : routine);
     }
 
-    /** Says how many messages were sent, in all and of each type. */
+    /** Returns a sentence with the number of messages sent, in total and by type. */
     public String count(Map<String, Long> sent) {
         List<String> types = new ArrayList<>();
         sent.forEach((type, count) -> types.add(count + " " + type));
         long total = sent.values().stream().mapToLong(Long::longValue).sum();
-        return say("Messages: ", "Mensagens: ")
+        return localize("Messages: ", "Mensagens: ")
                 + total
-                + say(" sent", total == 1 ? " enviada" : " enviadas")
+                + localize(" sent", total == 1 ? " enviada" : " enviadas")
                 + (types.isEmpty() ? "" : " (" + String.join(", ", types) + ")");
     }
 
     private String turnaround(Answer answer) {
         List<Long> nanos = answer.turnaroundNanos();
         String what = nanos.size() == 1
-                ? say("Turnaround: ", "Duração: ")
-                : say(
+                ? localize("Turnaround: ", "Duração: ")
+                : localize(
                         "Turnaround of the " + nanos.size() + " elections: ",
                         "Duração das " + nanos.size() + " eleições: ");
         String millis = list(nanos.stream().map(each -> number(each / 1e6)).toList()) + " ms";
@@ -179,8 +188,8 @@ public record Captions(boolean portuguese) {
             return what + millis + ".";
         }
         String unit = nanos.equals(List.of(answer.latencyNanos()))
-                ? say(" latency (", " latência (")
-                : say(" latencies (", " latências (");
+                ? localize(" latency (", " latência (")
+                : localize(" latencies (", " latências (");
         return what
                 + list(nanos.stream()
                         .map(each -> number((double) each / answer.latencyNanos()))
@@ -188,7 +197,7 @@ public record Captions(boolean portuguese) {
     }
 
     /** Returns the text in this language. */
-    String say(String english, String inPortuguese) {
+    String localize(String english, String inPortuguese) {
         return portuguese ? inPortuguese : english;
     }
 
@@ -197,18 +206,18 @@ public record Captions(boolean portuguese) {
                 items.stream().limit(MAX_LISTED).map(Object::toString).toList());
         if (items.size() > MAX_LISTED) {
             int more = items.size() - MAX_LISTED;
-            words.add(say(more + " more", "mais " + more));
+            words.add(localize(more + " more", "mais " + more));
         }
         int last = words.size() - 1;
         return last < 1
                 ? String.join("", words)
-                : String.join(", ", words.subList(0, last)) + say(" and ", " e ") + words.get(last);
+                : String.join(", ", words.subList(0, last)) + localize(" and ", " e ") + words.get(last);
     }
 
     /** Formats a number with up to three decimals. */
     private String number(double value) {
         long thousandths = Math.round(value * 1000);
         String decimals = Long.toString(1000 + thousandths % 1000).substring(1).replaceAll("0+$", "");
-        return thousandths / 1000 + (decimals.isEmpty() ? "" : say(".", ",") + decimals);
+        return thousandths / 1000 + (decimals.isEmpty() ? "" : localize(".", ",") + decimals);
     }
 }

@@ -55,7 +55,7 @@ final class Drawing {
         text(x, y, text, size, " fill=\"" + INK + (bold ? "\" font-weight=\"bold\"" : "\""));
     }
 
-    /** Writes a line of bold text around this point. */
+    /** Writes a line of bold text centred on this point. */
     void centred(Point centre, String text, int size, String colour) {
         text(
                 centre.x(),
@@ -86,7 +86,7 @@ final class Drawing {
                 + (dashes.isEmpty() ? "" : " stroke-dasharray=\"" + dashes + "\"");
     }
 
-    /** Estimates the width of a text in Arial, rather too wide. */
+    /** Estimates the width of a text in Arial, erring on the wide side. */
     static double width(String text, int size) {
         double letters = 0;
         for (int i = 0; i < text.length(); i++) {
@@ -122,7 +122,7 @@ final class Drawing {
         return lines;
     }
 
-    /** Formats pixels with one decimal, alike in Java and in a browser. */
+    /** Formats a coordinate with at most one decimal, with the same result on the JVM and in a browser. */
     static String number(double pixels) {
         long tenths = Math.abs(Math.round(pixels * 10));
         return (pixels < 0 && tenths > 0 ? "-" : "") + tenths / 10 + (tenths % 10 == 0 ? "" : "." + tenths % 10);
@@ -137,7 +137,7 @@ final class Drawing {
                     && Character.isLowSurrogate(text.charAt(i + 1))) {
                 out.append(letter).append(text.charAt(++i));
             } else if (letter < ' ' || letter >= 0xFFFE || Character.isSurrogate(letter)) {
-                out.append(' '); // XML has no way to write these
+                out.append(' '); // these characters are not allowed in XML
             } else {
                 out.append("&<>\"".indexOf(letter) >= 0 ? "&#" + (int) letter + ";" : String.valueOf(letter));
             }

@@ -11,9 +11,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Answers the requests of the playground's textbook mode, with the captions and figures of {@code sim run}. */
+/**
+ * Runs a textbook exercise for the playground's textbook mode, and returns the same captions and figures as
+ * {@code sim run}.
+ */
 public final class Exercise {
-    /** More rounds than anybody steps through; a list whose starter has crashed goes round for ever. */
+    /**
+     * The maximum number of rounds sent to the page. A limit is needed because a ring message whose initiator has
+     * crashed circulates forever.
+     */
     private static final int MAX_ROUNDS = 200;
 
     private Exercise() {}
@@ -26,8 +32,9 @@ public final class Exercise {
     }
 
     /**
-     * Answers a request with {@code yaml} and {@code language}: with each round, the state before them, and the
-     * answer. If it has {@code first} and {@code last}, the result is the {@code figure} of those rounds.
+     * Handles a request with the fields {@code yaml} and {@code language}. Returns JSON with the initial state, each
+     * round, and the result. If the request also has {@code first} and {@code last}, returns only the SVG
+     * {@code figure} of those rounds.
      */
     public static String answer(YamlTree request) {
         if (!request.has("yaml") || !request.has("language") || request.has("first") != request.has("last")) {

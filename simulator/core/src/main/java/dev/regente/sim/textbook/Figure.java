@@ -32,7 +32,7 @@ public final class Figure {
      * Prepares the figures of a run.
      *
      * @param chosen the nodes to draw; empty for all
-     * @throws IllegalArgumentException if they are too many or do not exist
+     * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
      */
     public Figure(Rounds rounds, Captions captions, List<Integer> chosen) {
         this.rounds = rounds;
@@ -48,7 +48,7 @@ public final class Figure {
     /**
      * Returns the nodes that a figure shows, in the order of the ring.
      *
-     * @throws IllegalArgumentException if they are too many or do not exist
+     * @throws IllegalArgumentException if a chosen node does not exist, or too many nodes would be shown
      */
     public static List<Integer> nodes(List<Integer> all, List<Integer> chosen) {
         for (int node : chosen) {
@@ -71,7 +71,7 @@ public final class Figure {
     public String panel(Round round) {
         Drawing drawing = new Drawing();
         new Panel(drawing, round, nodes, styles, panelWidth).draw(rounds.isRing());
-        return drawing.svg(panelWidth, legend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
+        return drawing.svg(panelWidth, drawLegend(drawing, Panel.HEIGHT + 24, panelWidth, 14), captions.heading(round));
     }
 
     /** Draws the rounds with these numbers, but at most {@value #MAX_PANELS}. */
@@ -88,10 +88,10 @@ public final class Figure {
             drawing.text(MARGIN, y - 8, line, 26, true);
         }
         for (int begin = 0; begin < shown.size(); begin += columns) {
-            y = row(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
+            y = drawRow(drawing, shown.subList(begin, Math.min(shown.size(), begin + columns)), y + 10, width);
         }
-        rule(drawing, y + 10, width);
-        y = legend(drawing, y + 42, width, TEXT_SIZE);
+        drawRule(drawing, y + 10, width);
+        y = drawLegend(drawing, y + 42, width, TEXT_SIZE);
         for (String total : totals(shown)) {
             for (String line : Drawing.wrap(total, TEXT_SIZE + 2, width - 2 * MARGIN)) {
                 y += LINE + 3;
@@ -101,9 +101,9 @@ public final class Figure {
         return drawing.svg(width, y + MARGIN, rounds.name());
     }
 
-    /** Draws panels side by side, and returns their lower end. */
-    private double row(Drawing drawing, List<Round> row, double top, double width) {
-        rule(drawing, top, width);
+    /** Draws panels side by side, and returns the y coordinate of their bottom. */
+    private double drawRow(Drawing drawing, List<Round> row, double top, double width) {
+        drawRule(drawing, top, width);
         int mostLines = 0;
         for (int column = 0; column < row.size(); column++) {
             Round round = row.get(column);
@@ -133,12 +133,12 @@ public final class Figure {
         return lines;
     }
 
-    private static void rule(Drawing drawing, double y, double width) {
+    private static void drawRule(Drawing drawing, double y, double width) {
         drawing.line("M" + new Point(MARGIN, y) + "L" + new Point(width - MARGIN, y), "#c9cdd2", 1, "");
     }
 
-    /** Explains the arrows and the nodes, and returns the lower end of that. */
-    private double legend(Drawing drawing, double y, double width, int size) {
+    /** Draws the legend for arrows and nodes, and returns the y coordinate of its bottom. */
+    private double drawLegend(Drawing drawing, double y, double width, int size) {
         Legend legend = new Legend(drawing, y, width, size);
         Point right = new Point(1, 0);
         styles.forEach((type, style) -> {
@@ -146,16 +146,18 @@ public final class Figure {
             style.draw(drawing, at.plus(right, -28), at, at.plus(right, 28));
         });
         if (rounds.all().stream().flatMap(round -> round.arrows().stream()).anyMatch(Arrow::lost)) {
-            Panel.drawLoss(drawing, legend.add(captions.say("lost", "perdida"), 16));
+            Panel.drawLoss(drawing, legend.add(captions.localize("lost", "perdida"), 16));
         }
-        Panel.drawNode(drawing, legend.add(captions.say("leader", "líder"), size + 6), size * 0.45, Status.LEADING, "");
+        Panel.drawNode(
+                drawing, legend.add(captions.localize("leader", "líder"), size + 6), size * 0.45, Status.LEADING, "");
         Panel.drawNode(
                 drawing,
-                legend.add(captions.say("knows the leader", "conhece o líder"), size),
+                legend.add(captions.localize("knows the leader", "conhece o líder"), size),
                 size * 0.5,
                 Status.FOLLOWING,
                 "");
-        Panel.drawNode(drawing, legend.add(captions.say("crashed", "fora do ar"), size), size * 0.5, Status.DOWN, "");
+        Panel.drawNode(
+                drawing, legend.add(captions.localize("crashed", "fora do ar"), size), size * 0.5, Status.DOWN, "");
         return legend.y + size;
     }
 
@@ -174,7 +176,7 @@ public final class Figure {
             this.size = size;
         }
 
-        /** Writes a text after room for its symbol, and returns the middle of that room. */
+        /** Adds an entry's text with space for its symbol on the left, and returns the centre of that space. */
         Point add(String text, double symbolWidth) {
             double needed = symbolWidth + 8 + Drawing.width(text, size);
             if (x > MARGIN && x + needed > width - MARGIN) {
@@ -192,20 +194,21 @@ public final class Figure {
         List<String> lines = new ArrayList<>();
         int all = rounds.all().size();
         if (shown.size() < all) {
-            lines.add(captions.say("Rounds ", "Rodadas ")
+            lines.add(captions.localize("Rounds ", "Rodadas ")
                     + shown.get(0).number()
-                    + captions.say(" to ", " a ")
+                    + captions.localize(" to ", " a ")
                     + shown.get(shown.size() - 1).number()
-                    + captions.say(" of ", " de ")
-                    + (rounds.cutShort() ? captions.say("more than ", "mais de ") : "")
+                    + captions.localize(" of ", " de ")
+                    + (rounds.cutShort() ? captions.localize("more than ", "mais de ") : "")
                     + all
-                    + captions.say(
+                    + captions.localize(
                             ". The totals are those of the whole run.", ". Os totais são os da execução inteira."));
         }
         int size = rounds.start().nodes().size();
         if (nodes.size() < size) {
             lines.add(nodes.size()
-                    + captions.say(" of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
+                    + captions.localize(
+                            " of " + size + " nodes are drawn.", " dos " + size + " nós aparecem na figura."));
         }
         lines.addAll(captions.answer(rounds.answer()));
         return lines;

@@ -12,7 +12,10 @@ final class Panel {
 
     private static final int LABEL_SIZE = 16;
     private static final int LABEL_LINE = 18;
-    /** With more arrows, only those with content get a label; the legend explains the others. */
+    /**
+     * Up to this many arrows, all get a label. With more, only messages with content get one, and the legend explains
+     * the rest.
+     */
     private static final int FEW_ARROWS = 7;
 
     private static final int MANY_ARROWS = 24;
@@ -99,7 +102,7 @@ final class Panel {
         return centre.plus(Point.onCircle((double) nodes.indexOf(node) / nodes.size()), radius);
     }
 
-    /** Draws a wall from the centre between neighbours that are on different sides. */
+    /** Draws a dividing line from the centre between each pair of adjacent nodes that a partition separates. */
     private void drawPartition() {
         for (int i = 0; i < nodes.size(); i++) {
             List<Integer> pair = List.of(nodes.get(i), nodes.get((i + 1) % nodes.size()));
@@ -113,7 +116,10 @@ final class Panel {
         }
     }
 
-    /** Bends an arrow along the ring, away from the nodes that it passes, and to the left of one that comes the other way. */
+    /**
+     * Computes the curve of an arrow. It follows the ring, avoids the nodes that it passes, and keeps to the left of an
+     * arrow in the opposite direction.
+     */
     private Curve curve(Arrow arrow, long earlier) {
         Point from = place(arrow.from());
         Point to = place(arrow.to());
@@ -205,7 +211,7 @@ final class Panel {
         }
         taken.add(best);
         if (!curve.arrow().label().content().isEmpty()) {
-            // with several lists under way, nearness alone does not tell whose label this is
+            // Connect the label to its arrow: with several messages in transit, position alone is ambiguous.
             drawing.line("M" + curve.at(0.45) + "L" + best.nearest(curve.at(0.45)), Drawing.FAINT, 1, "");
         }
         double top = best.middle().y() - best.height() / 2;
@@ -220,7 +226,7 @@ final class Panel {
         return true;
     }
 
-    /** Returns places beside an arrow, the nearest first. */
+    /** Returns candidate positions for a label beside an arrow, nearest first. */
     private static List<Box> places(Curve curve, double width, double height) {
         Point left = curve.from().towards(curve.tip()).left();
         double clear = (Math.abs(left.x()) * width + Math.abs(left.y()) * height) / 2;

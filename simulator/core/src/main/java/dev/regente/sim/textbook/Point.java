@@ -1,8 +1,8 @@
 package dev.regente.sim.textbook;
 
-/** A place or a direction in a drawing, in pixels; y grows downwards. */
+/** A position or a direction vector in a drawing, in pixels; y grows downwards. */
 record Point(double x, double y) {
-    /** Returns the direction at this share of a clockwise turn that begins at the top. */
+    /** Returns the unit vector at this fraction of a full clockwise turn, starting at the top. */
     static Point onCircle(double turn) {
         return new Point(Math.sin(2 * Math.PI * turn), -Math.cos(2 * Math.PI * turn));
     }

@@ -10,7 +10,7 @@ import java.util.Map;
  * @param number from 1; 0 for the state before the first round
  * @param arrows the messages that are sent in this round
  * @param nodes the state of each node at the end of the round, in the order of the ring
- * @param sides the groups of nodes that hear each other; only one unless the network is split
+ * @param sides the groups of nodes that can reach each other; a single group unless the network is partitioned
  */
 public record Round(
         int number,
@@ -28,7 +28,7 @@ public record Round(
         LEADING
     }
 
-    /** What a node does or suffers, in the order in which a caption tells it. */
+    /** What a node does or what happens to it, in the order in which captions list these. */
     public enum Action {
         WAS_LEADER,
         IS_DOWN,
@@ -58,6 +58,6 @@ public record Round(
      */
     public record Step(Action action, int node, String what, List<Integer> others) {}
 
-    /** A message, and whether the network lost it. One that meets a crashed node is not lost. */
+    /** A message, and whether the network lost it. A message sent to a crashed node does not count as lost. */
     public record Arrow(int from, int to, MessageLabel label, boolean lost) {}
 }

@@ -28,12 +28,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Watches a run and divides it into rounds. If every message takes the same time, a round is one instant. Otherwise a round
- * ends when one of its own messages arrives, or when a later timer or fault has an effect. Events that change nothing but
- * heartbeats and acknowledgements belong to no round.
+ * Watches a run and divides it into rounds. If every message takes the same time, a round is one instant. Otherwise a
+ * round ends when one of its own messages arrives, or when a later timer or fault has an effect. Events that change
+ * nothing but heartbeats and acknowledgements belong to no round.
  */
 public final class RoundRecorder implements Checker {
-    /** The largest cluster whose rounds can be told. */
+    /** The largest cluster that can be shown round by round. */
     public static final int MAX_NODES = 100;
 
     private static final int MAX_ROUNDS = 1_000;
@@ -44,14 +44,14 @@ public final class RoundRecorder implements Checker {
     private final AnswerRecorder answer;
     private final List<Round> rounds = new ArrayList<>();
     private final Map<Long, SentArrow> arrows = new TreeMap<>();
-    /** For each node, the higher nodes to which it has sent a message since it last heard them. */
+    /** For each node, the higher nodes that have not answered its last message to them. */
     private final Map<NodeId, Set<Integer>> unanswered = new TreeMap<>();
 
     private List<List<Integer>> sides;
     private long lastEventNanos;
     private boolean cutShort;
 
-    /** Where a message is drawn. */
+    /** Locates the arrow of a message: its round, and its index among that round's arrows. */
     private record SentArrow(Round round, int index) {}
 
     /**
@@ -102,7 +102,7 @@ public final class RoundRecorder implements Checker {
         }
         if (event.kind() == Occurrence.Kind.DROPPED) {
             if (world.isUp(event.node()) && arrows.containsKey(event.messageNumber())) {
-                lose(arrows.get(event.messageNumber()));
+                markLost(arrows.get(event.messageNumber()));
             }
             return;
         }
@@ -112,8 +112,8 @@ public final class RoundRecorder implements Checker {
         List<Occurrence.Sent> sent = event.sent().stream()
                 .filter(each -> answer.counts(event, each.type(), each.message()))
                 .toList();
-        List<Step> steps = decisions(event);
-        steps.addAll(causes(event, world, !sent.isEmpty(), !steps.isEmpty()));
+        List<Step> steps = describeDecisions(event);
+        steps.addAll(describeCauses(event, world, !sent.isEmpty(), !steps.isEmpty()));
         if (steps.isEmpty() && sent.isEmpty()) {
             return;
         }
@@ -176,11 +176,11 @@ public final class RoundRecorder implements Checker {
             unanswered(from).add(to);
         }
         if (sent.fate() == Occurrence.Fate.LOST || sent.fate() == Occurrence.Fate.CUT) {
-            lose(arrow);
+            markLost(arrow);
         }
     }
 
-    private static void lose(SentArrow sent) {
+    private static void markLost(SentArrow sent) {
         Arrow arrow = sent.round().arrows().get(sent.index());
         sent.round().arrows().set(sent.index(), new Arrow(arrow.from(), arrow.to(), arrow.label(), true));
         sent.round()
@@ -188,8 +188,11 @@ public final class RoundRecorder implements Checker {
                 .add(new Step(Action.IS_LOST, arrow.from(), arrow.label().type(), List.of(arrow.to())));
     }
 
-    /** Returns whom the node of this event suspects, follows or makes the leader. */
-    private List<Step> decisions(Occurrence event) {
+    /**
+     * Returns a step for each decision in this event: the node becomes leader, suspects a node, or follows a new
+     * leader.
+     */
+    private List<Step> describeDecisions(Occurrence event) {
         List<Step> steps = new ArrayList<>();
         boolean atStart = event.kind() == Occurrence.Kind.STARTED && event.atNanos() == 0;
         NodeId node = event.node();
@@ -209,22 +212,22 @@ public final class RoundRecorder implements Checker {
         return steps;
     }
 
-    /** Returns the fault that this event is, or why its node sends or decides. */
-    private List<Step> causes(Occurrence event, World world, boolean sends, boolean decides) {
+    /** Returns the steps that describe a fault, or that explain why the node sends a message or makes a decision. */
+    private List<Step> describeCauses(Occurrence event, World world, boolean sends, boolean decides) {
         NodeId node = event.node();
         return switch (event.kind()) {
             case CRASHED -> List.of(step(Action.CRASHES, node));
             case PAUSED -> List.of(step(Action.PAUSES, node));
             case RESUMED -> List.of(step(Action.RESUMES, node));
-            case NETWORK -> networkChange(world);
-            case STARTED, ASKED -> start(event, sends);
-            case TIMER, LINK_DOWN -> sends || decides ? silence(event) : List.of();
-            case RECEIVED -> ringReceipt(event, sends, decides);
+            case NETWORK -> describeNetworkChange(world);
+            case STARTED, ASKED -> describeStart(event, sends);
+            case TIMER, LINK_DOWN -> sends || decides ? describeTimeout(event) : List.of();
+            case RECEIVED -> describeRingMessage(event, sends, decides);
             default -> List.of();
         };
     }
 
-    private List<Step> start(Occurrence event, boolean sends) {
+    private List<Step> describeStart(Occurrence event, boolean sends) {
         List<Step> steps = new ArrayList<>();
         if (event.kind() == Occurrence.Kind.STARTED && event.atNanos() > 0 && LeaderView.PART.equals(event.part())) {
             steps.add(step(Action.RETURNS, event.node()));
@@ -235,8 +238,8 @@ public final class RoundRecorder implements Checker {
         return steps;
     }
 
-    /** Tells a timeout or a closed connection. */
-    private List<Step> silence(Occurrence event) {
+    /** Describes a timeout or a closed connection. */
+    private List<Step> describeTimeout(Occurrence event) {
         NodeId node = event.node();
         if (event.event() instanceof Event.LinkDown<?> down) {
             return List.of(step(Action.SUSPECTS, node, down.peer()));
@@ -258,8 +261,8 @@ public final class RoundRecorder implements Checker {
         return List.of(new Step(Action.TIMER_EXPIRES, labels.label(node), timer, List.of()));
     }
 
-    /** Tells that a message of a built-in ring is back where it began, or that its receiver discards it. */
-    private List<Step> ringReceipt(Occurrence event, boolean sends, boolean decides) {
+    /** Describes a ring message that has returned to its initiator or is discarded by its receiver. */
+    private List<Step> describeRingMessage(Occurrence event, boolean sends, boolean decides) {
         if (!(event.message() instanceof ElectionMessage message
                 && message.body() instanceof ElectionMessage.RingMessage ring)) {
             return List.of();
@@ -274,7 +277,7 @@ public final class RoundRecorder implements Checker {
                 isBack ? Action.MESSAGE_IS_BACK : Action.DISCARDS, labels.label(event.node()), label, List.of()));
     }
 
-    private List<Step> networkChange(World world) {
+    private List<Step> describeNetworkChange(World world) {
         List<List<Integer>> now = new ArrayList<>();
         List<NodeId> rest = new ArrayList<>(world.nodes());
         while (!rest.isEmpty()) {

@@ -3,7 +3,7 @@ package dev.regente.sim.textbook;
 import java.util.List;
 
 /**
- * A run, divided into rounds.
+ * A simulated election divided into rounds, as textbooks present it.
  *
  * @param name the name of the scenario
  * @param isRing whether messages travel round a ring

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Lamport and vector clocks of a trace. Events must come in an order in which no message is received before it is sent.
- * Vector clocks are kept only for clusters small enough to read them.
+ * Computes the Lamport and vector clocks for the events of a trace. Events must come in an order in which no message is
+ * received before it is sent. Vector clocks are kept only for small clusters, because long vectors are unreadable.
  */
 public final class CausalClocks {
     /** The largest cluster with vector clocks. */
@@ -73,12 +73,12 @@ public final class CausalClocks {
         inFlight.put(message, new Stamp(lamport[index], vectors == null ? null : vectors[index].clone()));
     }
 
-    /** The Lamport clock of a node. */
+    /** Returns the Lamport clock of a node. */
     public long lamport(int node) {
         return lamport[indices.get(node)];
     }
 
-    /** The vector clock of a node, in the order of nodes; empty if none is kept. */
+    /** Returns the vector clock of a node, in the order of nodes; empty if none is kept. */
     public List<Long> vector(int node) {
         List<Long> vector = new ArrayList<>();
         if (vectors != null) {

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Writes a simulated run in the trace format, one JSON object per line ({@code docs/simulator/trace-format.md}). Must be the last
- * checker, so that violations found by others follow the event that caused them. Does not change the run.
+ * Writes a simulated run in the trace format, one JSON object per line ({@code docs/simulator/trace-format.md}). Must
+ * be the last checker, so that violations found by others follow the event that caused them. Does not change the run.
  */
 public final class RunTrace implements Checker {
     /** The name of the format, in the first line. */
@@ -73,7 +73,7 @@ public final class RunTrace implements Checker {
         return this;
     }
 
-    /** Adds the version of the program to the first line; null for none. */
+    /** Adds the program's version to the first line; null omits it. */
     public RunTrace withProgramVersion(String itsVersion) {
         version = itsVersion;
         return this;
@@ -210,7 +210,10 @@ public final class RunTrace implements Checker {
         return event;
     }
 
-    /** Adds the end of a leader's lease, in virtual time; again after a pause, which may have stopped the clock. */
+    /**
+     * Adds the end of a leader's lease, converted to virtual time. It is added again after a pause, because the node's
+     * clock may have stopped meanwhile.
+     */
     private void lease(JsonLine event, Occurrence o, World world) {
         for (Notice notice : o.notices()) {
             if (notice instanceof ElectionNotice.LeadUntil until && until.untilNanos() < NO_END) {

@@ -25,9 +25,8 @@ public final class TraceEvents {
     }
 
     /**
-     * Creates an event.
-     *
-     * @param node null for none; as are an empty {@code what}, a null part and a negative cause
+     * Creates the JSON object of an event. A null {@code node} or {@code part}, an empty {@code what} and a negative
+     * {@code cause} are omitted.
      */
     public JsonLine event(long number, long atNanos, NodeId node, String kind, String part, String what, long cause) {
         JsonLine event = new JsonLine().with("event", number).with("at", atNanos);
@@ -67,7 +66,7 @@ public final class TraceEvents {
         }
     }
 
-    /** Advances the node's logical clocks for an event that received this message; null for none. */
+    /** Advances the node's logical clocks for an event; {@code message} is the id of the message received, or null. */
     public void step(NodeId node, Long message) {
         if (message == null) {
             clocks.step(node.number());

@@ -5,9 +5,12 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Shows the labels of nodes in a line of a trace.  In it, 0 may then be a node. */
+/**
+ * Replaces internal node ids by the user's labels in a JSON line of a trace. This matters for scenarios that count
+ * their nodes from 0; see {@link NodeLabels}.
+ */
 final class TraceLabels {
-    /** A field with a text, a number, or a list without objects. */
+    /** Matches a JSON field whose value is a string, a number, or a list without objects. */
     private static final Pattern FIELD = Pattern.compile(
             "\"([^\"]+)\":(\"(?:[^\"\\\\]++|\\\\.)*+\"|[0-9]+|\\[(?:[0-9,]++|\"(?:[^\"\\\\]++|\\\\.)*+\")*+\\])");
 
@@ -32,7 +35,7 @@ final class TraceLabels {
 
     private static String value(String name, String json, NodeLabels labels) {
         if (name.equals("name")) {
-            return json; // the user's text
+            return json; // written by the user, so it is left unchanged
         } else if (!json.startsWith("\"")) {
             return NODE_FIELDS.contains(name) ? labels.text(labels.numbersIn(json)) : labels.text(json);
         }

@@ -8,7 +8,7 @@ import dev.regente.sim.scenario.ScenarioSetting;
 import dev.regente.sim.scenario.YamlTree;
 import java.util.List;
 
-/** Reads and writes scenarios as text. {@link #read} parses what {@link #write} returns to an equal value. */
+/** Reads and writes scenarios in YAML. Reading the output of {@link #write} gives an equal scenario. */
 public final class ScenarioYaml {
     /** The size limit of a scenario. */
     public static final int MAX_CHARS = 4_000_000;
@@ -33,7 +33,7 @@ public final class ScenarioYaml {
     /**
      * Reads a scenario that may name files.
      *
-     * @param files reads them; null if the scenario must stand alone
+     * @param files reads them; null if the scenario may not refer to files
      */
     public static Scenario read(String source, String yaml, List<ScenarioSetting> settings, DataFiles files) {
         if (yaml.length() > MAX_CHARS) {

@@ -34,7 +34,7 @@ class RunDiffTest {
 
     @Test
     void everyEventRefersToItsCause() {
-        Causes causes = new Causes(notice -> false);
+        CausalGraph causes = new CausalGraph(notice -> false);
         List<String> wrong = new ArrayList<>();
         List<List<Occurrence.Sent>> sent = new ArrayList<>();
         List<NodeId> nodes = new ArrayList<>();
@@ -128,7 +128,7 @@ class RunDiffTest {
     void eventsOfOnlyOneRunAreListedExceptThoseOfExtraNodes() {
         Scenario more = ELECTION.with(Scenario.Cluster.DEFAULT.withNodes(4));
         RunDiff diff = new RunDiff(log(ELECTION, 7), log(more, 7));
-        assertThat(diff.nodesOfOne()).containsExactly("n4");
+        assertThat(diff.nodesInOnlyOneRun()).containsExactly("n4");
         assertThat(diff.first()).isPresent();
         assertThat(diff.first().get().place()).isNotEqualTo("n4");
         assertThat(diff.onlyInSecond()).noneMatch(each -> each.line().contains(" n4 "));

@@ -16,12 +16,12 @@ class EventQueueProperties {
     void itemsAreOrderedByTimeThenByInsertion(
             @ForAll @Size(min = 50, max = 500) List<@IntRange(min = -15, max = 20) Integer> steps) {
         EventQueue queue = new EventQueue();
-        List<Pending> expected = new ArrayList<>();
+        List<QueuedEvent> expected = new ArrayList<>();
         for (int step : steps) {
             if (step < 0) {
                 assertFirst(queue, expected);
             } else {
-                Pending item = new Pending.Step(Pending.Kind.ACTION, null, null, -1, cause -> {});
+                QueuedEvent item = new QueuedEvent.Step(QueuedEvent.Kind.ACTION, null, null, -1, cause -> {});
                 queue.add(item, step);
                 expected.add(item);
                 expected.sort(Comparator.comparingLong(each -> each.time)); // stable
@@ -33,7 +33,7 @@ class EventQueueProperties {
         assertFirst(queue, expected);
     }
 
-    private static void assertFirst(EventQueue queue, List<Pending> expected) {
+    private static void assertFirst(EventQueue queue, List<QueuedEvent> expected) {
         assertThat(queue.poll(Long.MAX_VALUE)).isSameAs(expected.isEmpty() ? null : expected.remove(0));
     }
 }

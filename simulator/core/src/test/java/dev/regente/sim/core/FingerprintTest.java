@@ -86,7 +86,7 @@ class FingerprintTest {
     void unknownIngredientsAreRejected() {
         assertThatThrownBy(() -> run("tx", 1, 1))
                 .hasMessageContaining("use letters from tnkmds")
-                .hasMessageContaining("not tx");
-        assertThatThrownBy(() -> run("", 1, 1)).hasMessageContaining("at least one of tnkmds");
+                .hasMessageContaining("ingredients \"tx\"");
+        assertThatThrownBy(() -> run("", 1, 1)).hasMessageContaining("at least one of the letters tnkmds");
     }
 }

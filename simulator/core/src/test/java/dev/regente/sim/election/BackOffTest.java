@@ -14,8 +14,9 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Without R11 nothing breaks, but elections repeat more often. Counts the terms per minute while acknowledgements arrive too
- * late, so that a candidate wins terms that never become active.
+ * Tests the back-off after a failed election (rule R11). Without it no guarantee breaks, but elections repeat more
+ * often. Counts the terms per minute while acknowledgements arrive too late, so that a candidate wins terms that never
+ * become active.
  */
 class BackOffTest {
     private static final long MS = 1_000_000L;
@@ -42,7 +43,7 @@ class BackOffTest {
                 .until(MINUTE);
         SystemRun opened = new ElectionSystem(removed).open(scenario);
         Simulation simulation = new Simulation(scenario.conditions(), opened.program(), Choices.seeded(seed));
-        Disturbances disturbances = new Disturbances();
+        DisturbanceTracker disturbances = new DisturbanceTracker();
         StabilityChecks stability = new StabilityChecks(disturbances, MINUTE, MINUTE, false, false);
         ElectionAsk stepDown = new ElectionAsk.StepDown(2 * MINUTE, "alone");
         simulation.at(5 * MS, s -> s.ask(NodeId.of(1), ElectionProgram.PART, stepDown));

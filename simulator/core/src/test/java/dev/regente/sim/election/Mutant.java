@@ -8,8 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A cluster without a part of a rule, the schedules that reveal it, and the checks that may catch it. A rule that others cover
- * is removed together with those, as model checking of the rules showed.
+ * A mutation test: a cluster with part of a protocol rule disabled, the fault schedules that expose the resulting bug,
+ * and the checks that may catch it. If other rules mask the missing one, as model checking showed, they are disabled
+ * too.
  */
 public enum Mutant {
     /** Alone it stays hidden: answers to the next pre-check contain the promised term, and the campaign takes a higher one. */

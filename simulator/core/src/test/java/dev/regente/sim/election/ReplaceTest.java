@@ -21,7 +21,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** R13: the replacement of a lost disk. */
+/** Tests rule R13 for the replacement of a lost disk. */
 class ReplaceTest {
     private static final long MS = 1_000_000L;
     private static final long S = 1_000 * MS;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** R13: a disk that returned from an older copy. */
+/** Tests rule R13 for a disk that was restored from an older copy. */
 class ReturnedDiskTest {
     private static final long MS = 1_000_000L;
     private static final long S = 1_000 * MS;

@@ -18,8 +18,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * After a crash on a busy machine, the others answer each other late. If two of them then campaign for the same term, each has
- * promised it to itself, and a fail-over takes a back-off longer.
+ * After a crash on a busy machine, the others answer each other late. If two of them then campaign for the same term,
+ * each votes for itself, and the failover is delayed by one back-off.
  */
 class SplitVoteTest {
     private static final long MS = 1_000_000L;

@@ -11,7 +11,7 @@ import dev.regente.sim.run.RunFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The requests of a page to its session, and the answers. */
+/** Tests the JSON requests with which a web page controls an interactive run. */
 class RunSessionTest {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final String YAML = "name: \"small \\u00e9\"\nuntil: 9s\ncluster: { algorithm: bully, nodes: 3 }\n";

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A broken property is excused by what the algorithm assumes, and by nothing else. */
+/** A violation is downgraded to a finding only if the run broke an assumption of the algorithm. */
 class AssumptionsTest {
 
     private static ScenarioRun.Outcome run(String cluster, String faults) {

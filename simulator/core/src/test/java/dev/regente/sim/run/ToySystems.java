@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** The small kernels as systems. The hasty one is also named in META-INF/services. */
+/** Wraps the small test kernels as simulated systems. The "hasty" system is also registered in META-INF/services. */
 public final class ToySystems {
     private ToySystems() {}
 

@@ -46,8 +46,9 @@ final class DiffCommand extends SimSubcommand {
         }
         RunDiff diff = new RunDiff(log(one), log(other));
         Consumer<String> out = line -> out().println(labels.text(line));
-        if (!diff.nodesOfOne().isEmpty()) {
-            out.accept("left aside, because only one of the two has them: " + String.join(", ", diff.nodesOfOne()));
+        if (!diff.nodesInOnlyOneRun().isEmpty()) {
+            out.accept(
+                    "left aside, because only one of the two has them: " + String.join(", ", diff.nodesInOnlyOneRun()));
         }
         Optional<RunDiff.Divergence> divergence = diff.first();
         if (divergence.isEmpty()) {

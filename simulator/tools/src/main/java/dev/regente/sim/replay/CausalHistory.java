@@ -1,8 +1,8 @@
 package dev.regente.sim.replay;
 
 import dev.regente.election.protocol.ElectionNotice;
-import dev.regente.sim.causality.Causes;
-import dev.regente.sim.causality.Story;
+import dev.regente.sim.causality.CausalGraph;
+import dev.regente.sim.causality.CausalStory;
 import dev.regente.sim.core.Choices;
 import dev.regente.sim.core.Violation;
 import dev.regente.sim.run.RunFile;
@@ -16,14 +16,14 @@ import java.util.stream.Stream;
 
 /** The causal history of a violation in a recorded run, in numbered sentences. */
 public final class CausalHistory {
-    private final Causes causes = new Causes(
+    private final CausalGraph causes = new CausalGraph(
             notice -> notice instanceof ElectionNotice.Elected || notice instanceof ElectionNotice.LeadUntil);
-    private final Story story;
+    private final CausalStory story;
     private final ScenarioRun.Outcome outcome;
 
     private CausalHistory(ScenarioRun run, Choices choices) {
         SystemRun opened = run.open();
-        story = new Story(causes, opened::isRoutine, notice -> notice instanceof ElectionNotice.LeadUntil);
+        story = new CausalStory(causes, opened::isRoutine, notice -> notice instanceof ElectionNotice.LeadUntil);
         outcome = run.run(choices, List.of(causes, story), Long.MAX_VALUE);
     }
 
@@ -33,7 +33,7 @@ public final class CausalHistory {
     }
 
     /**
-     * Returns the events that led to the violation, and the violation; see {@link Story}.
+     * Returns the events that led to the violation, and the violation; see {@link CausalStory}.
      *
      * @param property the name of the property that was violated or found
      */

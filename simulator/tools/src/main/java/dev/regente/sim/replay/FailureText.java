@@ -1,6 +1,6 @@
 package dev.regente.sim.replay;
 
-import dev.regente.sim.causality.Outline;
+import dev.regente.sim.causality.FailureOutline;
 import dev.regente.sim.core.Trace;
 import dev.regente.sim.files.RunFiles;
 import dev.regente.sim.run.RunFile;
@@ -129,16 +129,16 @@ public final class FailureText {
     /** Adds the faults and the outline of a run, and writes its page. */
     private void show(RunFile file, List<String> lines) throws IOException {
         ScenarioRun shown = new ScenarioRun(run.system(), file.scenario());
-        Outline outline = new Outline();
+        FailureOutline outline = new FailureOutline();
         ScenarioRun.Outcome again = Replay.of(shown, file, List.of(outline)).outcome();
         List<String> faults = file.scenario().faults().stream()
                 .filter(fault -> fault.atNanos() <= again.virtualNanos())
                 .map(fault -> "  - " + fault.text())
                 .toList();
         lines.add(faults.isEmpty() ? "faults: none" : "faults:");
-        lines.addAll(faults.subList(Math.max(0, faults.size() - Outline.MOST_STEPS), faults.size()));
-        if (faults.size() > Outline.MOST_STEPS) {
-            lines.add("  (and " + (faults.size() - Outline.MOST_STEPS) + " earlier ones)");
+        lines.addAll(faults.subList(Math.max(0, faults.size() - FailureOutline.MAX_STEPS), faults.size()));
+        if (faults.size() > FailureOutline.MAX_STEPS) {
+            lines.add("  (and " + (faults.size() - FailureOutline.MAX_STEPS) + " earlier ones)");
         }
         lines.add("what happened:");
         lines.addAll(outline.lines());

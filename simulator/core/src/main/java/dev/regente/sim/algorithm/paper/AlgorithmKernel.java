@@ -14,13 +14,13 @@ import java.util.Collection;
 import java.util.List;
 
 /**
- * The base class of the kernels in this package: keeps the current leader, and publishes each change of it. Kernels of
- * students may extend it, but need not.
+ * The base class of the election algorithms in this package, each a kernel (a deterministic state machine). It tracks
+ * the current leader and publishes every change of leader. Students' kernels may extend it, but need not.
  *
  * @param <M> the type of the messages
  */
 public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> {
-    /** The place of this node and its settings. */
+    /** This node's position in the cluster, and its configuration. */
     protected final Setting setting;
     /** This node. */
     protected final NodeId self;
@@ -165,7 +165,7 @@ public abstract class AlgorithmKernel<M> implements Kernel<M>, Event.Handler<M> 
         ignored("request", ask);
     }
 
-    /** Explains that an event was ignored because the algorithm does not use it, or not in its present state. */
+    /** Records in the trace that an event was ignored, because the algorithm has no use for it in its current state. */
     protected final void ignored(String what, Object which) {
         host.explain(Explanation.of("ignored-" + what).with(what, which));
     }

@@ -6,9 +6,9 @@ import dev.regente.election.kernel.Kernel;
 import dev.regente.election.kernel.Value;
 
 /**
- * A failure detector as in textbooks: every node sends heartbeats to all others, n(n-1) messages in each period, for
- * ever. To elect a leader, n-1 heartbeats of the leader alone are enough (M. K. Aguilera, C. Delporte-Gallet, H.
- * Fauconnier, S. Toueg, <i>Stable Leader Election</i>, DISC 2001).
+ * The textbook all-to-all heartbeat scheme: every node sends heartbeats to all others, which costs n(n-1) messages per
+ * period. It is a baseline for comparison, because leader election needs only the leader's n-1 heartbeats (M. K.
+ * Aguilera, C. Delporte-Gallet, H. Fauconnier, S. Toueg, <i>Stable Leader Election</i>, DISC 2001).
  */
 public final class AllToAll implements Kernel<NfdS.Heartbeat> {
     private static final String SEND = "SEND";

@@ -7,8 +7,9 @@ import java.util.List;
 
 /**
  * The modified Bully of M. S. Kordafshari et al., 2005, and similar algorithms, reconstructed. The node that starts
- * asks all higher nodes (ELECTION), collects their answers (OK) for the time T1, and grants the lead to the highest of
- * them (GRANT). That node announces itself to all lower nodes (COORDINATOR). The other nodes that answered do nothing.
+ * asks all higher nodes (ELECTION), collects their answers (OK) for the time T1, and grants leadership to the highest
+ * of them (GRANT). That node announces itself to all lower nodes (COORDINATOR). The other nodes that answered do
+ * nothing.
  *
  * <p>Assumes what Bully assumes, and a single starter. T1 is the timeout; a starter that receives no COORDINATOR for
  * twice that time starts again. Messages, if the highest node has crashed and node i starts: 2(n-i) + n-2; if no node

@@ -1,8 +1,8 @@
 package dev.regente.sim.algorithm.paper;
 
 /**
- * A message that defines how it is counted. Messages that do not implement this interface are counted as election
- * messages, under the name of their class.
+ * A message that tells the simulator under which name and purpose to count it in the statistics. Messages that do not
+ * implement this interface are counted as election messages, under the name of their class.
  */
 public interface CountedMessage {
 
@@ -19,7 +19,7 @@ public interface CountedMessage {
         return 0;
     }
 
-    /** The counts to which a message can belong. */
+    /** The categories in which messages are counted. */
     enum Purpose {
         /** Part of the search for a leader. */
         ELECTION,

@@ -7,10 +7,10 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * W. R. Franklin, <i>On an Improved Algorithm for Decentralized Extrema Finding in Circular Configurations of
- * Processors</i>, Communications of the ACM 25(5), 1982. An active node sends its id in both directions and receives
- * those of the nearest active nodes. It stays active only if its id is larger than both. If it receives its own id, it
- * is the only active node left.
+ * The bidirectional ring election of W. R. Franklin, <i>On an Improved Algorithm for Decentralized Extrema Finding in
+ * Circular Configurations of Processors</i>, Communications of the ACM 25(5), 1982. An active node sends its id in both
+ * directions and receives those of the nearest active nodes. It stays active only if its id is larger than both. If it
+ * receives its own id, it is the only active node left.
  *
  * <p>Assumes a ring in both directions, FIFO links, no failures. Messages: 2n for each of P phases, 2n to detect that
  * one active node is left, n to announce; P as for {@link DolevKlaweRodeh}.
@@ -57,7 +57,7 @@ public final class Franklin extends RingKernel {
         }
     }
 
-    /** Waits for both ids of a phase: one may arrive long before the other. */
+    /** Ends the phase once the ids from both directions have arrived; one may arrive long before the other. */
     private void compare() {
         if (fromBehind.isEmpty() || fromAhead.isEmpty()) {
             return;

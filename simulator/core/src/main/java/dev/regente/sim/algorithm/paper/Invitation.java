@@ -98,7 +98,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
     @Override
     protected void begin() {
         if (setting.initialLeader() == null) {
-            recovery();
+            formOwnGroup();
         } else {
             joinInitialGroup(setting.initialLeader());
         }
@@ -122,8 +122,8 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         }
     }
 
-    /** Forms a group of this node alone. The number of the old group is never used again. */
-    private void recovery() {
+    /** Forms a group of this node alone (Recovery in the paper). The number of the old group is never used again. */
+    private void formOwnGroup() {
         newGroup(false);
         follow(null);
         members.clear();
@@ -165,7 +165,9 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(ACCEPTS, 2 * setting.timeoutNanos(), 2 * setting.timeoutNanos());
     }
 
-    /** Whether the newest group of this node is formed already, so that an earlier write is durable now. */
+    /**
+     * Returns whether this node has already formed its newest group, in which case a completed write needs no action.
+     */
     private boolean hasFormedGroup() {
         return self.equals(groupNode) && groupCounter == counter;
     }
@@ -184,7 +186,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
         host.startTimer(ANSWERS, setting.timeoutNanos(), setting.timeoutNanos());
     }
 
-    /** Schedules the merge: the highest coordinator found goes first; the further below it, the later. */
+    /** Schedules the merge. The highest coordinator found merges first, and lower ones wait longer in order of rank. */
     private void scheduleMerge() {
         looking = false;
         if (!leads() || found.isEmpty()) {
@@ -281,7 +283,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             }
             case THERE_NO -> {
                 if (sameGroup && from.equals(coordinator) && status == Status.NORMAL) {
-                    recovery();
+                    formOwnGroup();
                 }
             }
         }
@@ -329,7 +331,7 @@ public final class Invitation extends AlgorithmKernel<Invitation.Message> {
             case ANSWERS -> scheduleMerge();
             case MERGE -> merge();
             case ACCEPTS -> reorganize();
-            case READIES, LEFT_ALONE -> recovery();
+            case READIES, LEFT_ALONE -> formOwnGroup();
             default -> ignored("timer", timer);
         }
     }

@@ -4,11 +4,11 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * A. Itai, M. Rodeh, <i>Symmetry Breaking in Distributed Networks</i>, Information and Computation 88(1), 1990, for
- * nodes without ids that know the size of the ring. An active node draws a number from 1 to n and sends it around the
- * ring. A node that receives a larger pair (round, number) than its own only forwards from then on; it marks an equal
- * pair as not unique and discards a smaller one. When its own token returns, it leads if the token is still unique;
- * otherwise it draws again for the next round.
+ * The randomized ring election of A. Itai, M. Rodeh, <i>Symmetry Breaking in Distributed Networks</i>, Information and
+ * Computation 88(1), 1990, for nodes without ids that know the size of the ring. An active node draws a number from 1
+ * to n and sends it around the ring. A node that receives a larger pair (round, number) than its own only forwards from
+ * then on; it marks an equal pair as not unique and discards a smaller one. When its own token returns, it leads if the
+ * token is still unique; otherwise it draws again for the next round.
  *
  * <p>Assumes a ring in one direction, FIFO links, no failures. Terminates with probability one. The ids of the nodes
  * serve only to name the winner.

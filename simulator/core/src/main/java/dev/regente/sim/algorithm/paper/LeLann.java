@@ -4,9 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.StateFields;
 
 /**
- * G. Le Lann, <i>Distributed Systems: Towards a Formal Approach</i>, IFIP Congress 1977. Each starter sends its id
- * around the ring and remembers the largest id that it receives. When its own id returns, it has received all others,
- * and the largest leads.
+ * The ring election of G. Le Lann, <i>Distributed Systems: Towards a Formal Approach</i>, IFIP Congress 1977. Each
+ * starter sends its id around the ring and remembers the largest id that it receives. When its own id returns, it has
+ * received all others, and the largest leads.
  *
  * <p>Assumes a ring in one direction, FIFO links, no failures, and that starters start before they receive a message.
  * Messages: exactly n for each starter. There is no announcement: a node that did not start follows the largest id that
@@ -14,7 +14,7 @@ import dev.regente.election.kernel.StateFields;
  */
 public final class LeLann extends RingKernel {
     private int largest;
-    private boolean waiting; // whether the own id is on its way
+    private boolean waiting; // whether this node's id is still travelling around the ring
 
     /** Creates the kernel of a node with this setting. */
     public LeLann(Setting setting) {

@@ -11,7 +11,7 @@ import dev.regente.election.kernel.Notice;
  */
 public record Measured(String name, double value) implements Notice {
 
-    /** Rejects a value that has no mean, such as the result of a division by zero. */
+    /** Rejects NaN and infinite values, which would make the mean meaningless. */
     public Measured {
         if (!Double.isFinite(value)) {
             throw new IllegalArgumentException("the measurement " + name + " is " + value + ", which is no number");

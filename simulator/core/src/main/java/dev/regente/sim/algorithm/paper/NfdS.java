@@ -15,9 +15,9 @@ import dev.regente.sim.scenario.ScenarioException;
  * next, the monitor trusts the sender if and only if it has received heartbeat i or a later one.
  *
  * <p>Assumes clocks that run at the same rate from the same zero. The first node sends; every other node monitors it
- * and publishes {@code Suspected} and {@code Trusted}. A crash is detected within eta + delta. As long as the sender runs,
- * all suspicions are mistakes, and the monitor publishes the paper's measures of them: {@code mistakeRecurrenceMillis}
- * (T_MR), {@code mistakeMillis} (T_M) and {@code accuracy} (P_A).
+ * and publishes {@code Suspected} and {@code Trusted}. A crash is detected within eta + delta. As long as the sender
+ * runs, all suspicions are mistakes, and the monitor publishes the paper's measures of them:
+ * {@code mistakeRecurrenceMillis} (T_MR), {@code mistakeMillis} (T_M) and {@code accuracy} (P_A).
  */
 public final class NfdS implements Kernel<NfdS.Heartbeat> {
     private static final String SEND = "SEND";
@@ -61,7 +61,9 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
         }
     }
 
-    /** Creates the kernel of a node with this setting, with the period eta and the shift delta of the freshness points. */
+    /**
+     * Creates the kernel of a node with this setting, with the period eta and the shift delta of the freshness points.
+     */
     public NfdS(Setting setting, long etaNanos, long deltaNanos) {
         this.setting = setting;
         this.etaNanos = etaNanos;
@@ -89,7 +91,8 @@ public final class NfdS implements Kernel<NfdS.Heartbeat> {
                 }
                 host.startTimer(SEND, etaNanos, etaNanos);
             } else {
-                if (point > 0) { // in each period, the monitor trusts the sender from some moment to the end, or never
+                if (point
+                        > 0) { // Within a period, trust can only begin, never end, so the trusted time is one interval.
                     double trusted = trusts ? (double) (host.now() - trustedAt) / etaNanos : 0;
                     host.publish(new Measured("accuracy", Math.min(1, trusted)));
                 }

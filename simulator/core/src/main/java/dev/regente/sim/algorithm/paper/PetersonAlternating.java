@@ -1,9 +1,9 @@
 package dev.regente.sim.algorithm.paper;
 
 /**
- * The second algorithm of G. Peterson, ACM TOPLAS 4(4), 1982, reconstructed from its description: one message in each
- * phase. An active node sends its temporary id t and receives a. In odd phases it stays active if t is larger than a;
- * in even phases if a is larger than t, and then a is its new temporary id. If it receives its own t, that is the
+ * The second ring election of G. Peterson, ACM TOPLAS 4(4), 1982, reconstructed from its description: one message in
+ * each phase. An active node sends its temporary id t and receives a. In odd phases it stays active if t is larger than
+ * a; in even phases if a is larger than t, and then a is its new temporary id. If it receives its own t, that is the
  * largest id of all starters.
  *
  * <p>Assumes a ring in one direction, FIFO links, no failures. Messages: n for each of k phases, n to detect that one
@@ -21,7 +21,7 @@ public final class PetersonAlternating extends TemporaryIdRing {
         if (id == held) {
             win();
         } else {
-            boolean oddPhase = phases % 2 == 0; // so many phases have ended
+            boolean oddPhase = phases % 2 == 0; // "phases" counts completed phases, so phase 1 has the value 0
             endPhase(oddPhase ? held > id : id > held, Math.max(held, id));
         }
     }

@@ -6,8 +6,8 @@ import dev.regente.election.kernel.StateFields;
 
 /**
  * The base class of ring algorithms without failures: sends to neighbours, and passes the announcement around the ring
- * once. Starters compete; other nodes forward messages. Nodes that are down from the start are not part of the ring; a
- * later crash breaks it.
+ * once. The nodes that start the election (starters) compete; the others only forward messages. Nodes that are down
+ * from the start are not part of the ring; a later crash breaks it.
  */
 abstract class RingKernel extends AlgorithmKernel<RingMessage> {
     private boolean announcing;

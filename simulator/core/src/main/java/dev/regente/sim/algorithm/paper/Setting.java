@@ -12,14 +12,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The place of a kernel among the nodes, and its settings. A class that a scenario names by {@code class:...} has a
- * public constructor with this as its only parameter.
+ * The configuration of one node's kernel: the node's position in the cluster, its timeouts, and the scenario's custom
+ * settings. A class that a scenario names with {@code class:...} must have a public constructor whose only parameter is
+ * a {@code Setting}.
  *
  * @param self this node
  * @param nodes all nodes that take part, in the order of configuration, which is the direction of travel of a ring;
  *     shared by all kernels of a run and unmodifiable
  * @param index the index of this node in {@code nodes}, from 0
- * @param starts whether this node starts an election when it starts
+ * @param starts whether this node begins an election as soon as its process starts
  * @param restarted whether this node had an earlier process
  * @param initialLeader the node that all nodes accept as the leader at time 0, or null
  * @param timeoutNanos how long to wait for an answer that a live node sends at once
@@ -39,7 +40,7 @@ public record Setting(
         long heartbeatNanos,
         Map<String, String> settings,
         List<NodeId> neighbours) {
-    /** An item of a list on one line: in quotes, where a backslash stands before a quote or another backslash, or not. */
+    /** Matches one item of a single-line list: either quoted, with backslash escapes, or unquoted. */
     private static final Pattern ITEM = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)*)\"|[^\", ][^\",]*");
 
     private static final Pattern ESCAPE = Pattern.compile("\\\\(.)");
@@ -51,7 +52,7 @@ public record Setting(
         }
     }
 
-    /** Creates a place in a network in which every node has a link to every other. */
+    /** Creates a setting for a fully connected network. */
     public Setting(
             NodeId self,
             List<NodeId> nodes,
@@ -75,7 +76,7 @@ public record Setting(
                 null); // a list for each of a million nodes would not fit into memory
     }
 
-    /** Creates a place without entries of {@code cluster.settings}. */
+    /** Creates a setting without entries of {@code cluster.settings}. */
     public Setting(
             NodeId self,
             List<NodeId> nodes,
@@ -128,7 +129,7 @@ public record Setting(
     }
 
     /**
-     * Returns the truth value with this name in {@code cluster.settings}, {@code true} or {@code false}.
+     * Returns the boolean with this name in {@code cluster.settings}, {@code true} or {@code false}.
      *
      * @param otherwise the result if the scenario does not set it
      * @throws ScenarioException if it is another text

@@ -8,16 +8,16 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A ring whose nodes draw in rounds: each node draws a number and sends it around the ring, and knows all numbers of a
- * round before the next one begins. One of two rules selects the winner.
+ * A randomized ring election that proceeds in rounds: each node draws a number and sends it around the ring, and knows
+ * all numbers of a round before the next one begins. One of two rules selects the winner.
  *
  * <ul>
- *   <li>{@link Rule#LARGEST_UNIQUE}: the synchronous form of Itai and Rodeh's algorithm that comes with the model checker
- *       PRISM. All nodes draw from 1 to K; the largest number that only one node drew wins. If there is none, all draw
- *       again. The expected number of rounds is 1 / P(some number is unique).
+ *   <li>{@link Rule#LARGEST_UNIQUE}: the synchronous form of Itai and Rodeh's algorithm that comes with the model
+ *       checker PRISM. All nodes draw from 1 to K; the largest number that only one node drew wins. If there is none,
+ *       all draw again. The expected number of rounds is 1 / P(some number is unique).
  *   <li>{@link Rule#VOLUNTEER}: C. Lavault, G. Louchard, <i>Asymptotic analysis of a leader election algorithm</i>,
- *       Theoretical Computer Science 359, 2006. Each of the m remaining nodes volunteers with probability 1/m. If there are
- *       volunteers, only they remain. The expected number of rounds tends to 2.4417.
+ *       Theoretical Computer Science 359, 2006. Each of the m remaining nodes volunteers with probability 1/m. If there
+ *       are volunteers, only they remain. The expected number of rounds tends to 2.4417.
  * </ul>
  *
  * <p>Assumes FIFO links and no failures; all nodes take part, whatever the starters. Messages: n(n-1) in each round.
@@ -38,7 +38,7 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
     private int round;
     private boolean over;
 
-    /** Creates the kernel of a node with this setting that draws from 1 to {@code numbers}; unused by VOLUNTEER. */
+    /** Creates a kernel that draws from 1 to {@code numbers}. The rule {@code VOLUNTEER} ignores {@code numbers}. */
     public SynchronousRing(Setting setting, Rule rule, int numbers) {
         super(setting, "synchronous-ring");
         this.rule = rule;
@@ -104,7 +104,7 @@ public final class SynchronousRing extends AlgorithmKernel<RingMessage> {
         }
     }
 
-    /** Returns the distance of the winner, or -1 if there is none. */
+    /** Returns how many hops behind this node the winner is, or -1 if no number is unique. */
     private int largestUnique() {
         int winner = -1;
         for (int i = 0; i < drawn.length; i++) {

@@ -13,7 +13,7 @@ abstract class TemporaryIdRing extends RingKernel {
     int held; // the temporary id t
     long phases;
 
-    /** @param firstType the type of the message that begins a phase */
+    /** Creates the kernel; {@code firstType} is the type of the message that begins a phase. */
     TemporaryIdRing(Setting setting, String name, String firstType) {
         super(setting, name);
         this.firstType = firstType;
@@ -39,7 +39,7 @@ abstract class TemporaryIdRing extends RingKernel {
         }
     }
 
-    /** Announces the own temporary id. */
+    /** Announces the node with this node's temporary id as the leader. */
     final void win() {
         active = false;
         announce(held);

@@ -19,8 +19,8 @@ import java.util.List;
  * of the books do not hold. Messages, if the highest node has crashed and node i starts: (n-i)^2 + n-2 sent, whatever
  * the delays within the bound.
  *
- * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that no
- * higher node lives, and announces itself at once: n-2 messages.
+ * <p>With the setting {@code form: coulouris}, a node that notices the failure of the leader right above it knows that
+ * no higher node lives, and announces itself at once: n-2 messages.
  */
 public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> {
     /** The name of the setting that chooses the form of the algorithm. */
@@ -85,7 +85,10 @@ public final class TextbookBully extends AlgorithmKernel<TextbookBully.Message> 
         }
     }
 
-    /** Acts on the failure of this leader; null if none was known. The nodes above a leader failed before it won. */
+    /**
+     * Reacts to the failure of the leader {@code failed}, which is null if no leader was known. All nodes above a
+     * leader must have failed before it won, so the node directly below it may skip the election.
+     */
     private void noticeFailure(NodeId failed) {
         if (skipsKnownDead && !higher.isEmpty() && higher.get(0).equals(failed)) {
             held = true;

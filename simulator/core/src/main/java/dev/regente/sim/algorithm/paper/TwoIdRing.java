@@ -2,7 +2,10 @@ package dev.regente.sim.algorithm.paper;
 
 import dev.regente.election.kernel.StateFields;
 
-/** The base class of algorithms in which a node compares its temporary id t with two others, a and b, in each phase. */
+/**
+ * The base class of the ring elections of Peterson and of Dolev, Klawe and Rodeh. In each phase an active node compares
+ * its temporary id t with the two ids that it receives, first a and then b.
+ */
 abstract class TwoIdRing extends TemporaryIdRing {
     private final String secondType;
     private boolean second; // whether the node waits for b
@@ -13,10 +16,10 @@ abstract class TwoIdRing extends TemporaryIdRing {
         this.secondType = secondType;
     }
 
-    /** The id that a node sends after it has received a. */
+    /** Returns the id that a node sends after it has received a. */
     abstract int reply(int a);
 
-    /** Whether a node that has received both ids stays active, with a as its temporary id. */
+    /** Returns whether a node that has received both ids stays active, with a as its temporary id. */
     abstract boolean staysActive(int a, int b);
 
     @Override

@@ -15,9 +15,9 @@ import java.util.TreeSet;
  * that receives this from f = floor((n-1)/2) others tells the leader of the new view (DOVIEWCHANGE). With f+1 of these,
  * including its own, that node leads (STARTVIEW).
  *
- * <p>The number of the view is durable before it is sent, which the report leaves to its recovery protocol. A node that
- * restarts changes to the next view, so that no view has two leads. Messages after a crash of the leader, if all others
- * take part: (n-1)^2 + 2n-3.
+ * <p>The number of the view is durable before it is sent, whereas the paper relies on its recovery protocol instead. A
+ * node that restarts changes to the next view, so that no node becomes the leader twice in one view. Messages after a
+ * crash of the leader, if all others take part: (n-1)^2 + 2n-3.
  */
 public final class ViewChange extends AlgorithmKernel<ViewChange.Message> {
     private static final String STORE = "view";

@@ -1,5 +1,6 @@
 /**
- * Algorithms of the literature as kernels that send and count as their papers do; see {@code docs/simulator/algorithms.md}. Pure: no
- * clock, no randomness, no I/O.
+ * Published election algorithms and failure detectors, implemented so that their message counts match the papers; see
+ * {@code docs/simulator/algorithms.md}. Each is a kernel: a deterministic state machine that uses no clock, randomness
+ * or I/O of its own.
  */
 package dev.regente.sim.algorithm.paper;

@@ -12,10 +12,11 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Counts disturbances of the cluster, and knows which nodes are healthy enough to lead: the assumptions of the
- * guarantee L1. The other checkers use it, so it must observe each event before them.
+ * Tracks disturbances of the cluster (faults, restarts and application requests), and which nodes are healthy enough to
+ * lead. These are the preconditions of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}. Other checkers
+ * query it, so it must observe each event before they do.
  */
-final class Disturbances implements Checker {
+final class DisturbanceTracker implements Checker {
     private final Set<NodeId> slow = new TreeSet<>();
     private final Set<NodeId> wiped = new TreeSet<>();
     private long count;
@@ -25,14 +26,14 @@ final class Disturbances implements Checker {
     @Override
     public void after(Occurrence occurrence, World world) {
         switch (occurrence.kind()) {
-            case CRASHED, PAUSED, RESUMED, NETWORK -> disturbed(world.now());
+            case CRASHED, PAUSED, RESUMED, NETWORK -> recordDisturbance(world.now());
             case STARTED -> {
                 if (ElectionProgram.PART.equals(occurrence.part())) {
-                    disturbed(world.now());
+                    recordDisturbance(world.now());
                 }
             }
             case DISK, NODE -> {
-                disturbed(world.now());
+                recordDisturbance(world.now());
                 if (occurrence.detail().matches("(disk slower|takes).*")) {
                     slow.add(occurrence.node());
                 } else if (occurrence.detail().matches("(disk as usual|as fast as usual).*")) {
@@ -41,16 +42,16 @@ final class Disturbances implements Checker {
                     wiped.add(occurrence.node());
                 }
             }
-            case ASKED -> asked(occurrence, world.now());
+            case ASKED -> recordRequest(occurrence, world.now());
             default -> {}
         }
     }
 
-    private void asked(Occurrence occurrence, long now) {
+    private void recordRequest(Occurrence occurrence, long now) {
         if (!ElectionProgram.PART.equals(occurrence.part()) || !(occurrence.event() instanceof Event.Asked<?> asked)) {
             return;
         }
-        disturbed(now);
+        recordDisturbance(now);
         if (asked.ask() instanceof ElectionAsk.StepDown down) {
             lastNanos = Math.max(lastNanos, now + down.forNanos() + down.forNanos() / 10);
         } else if (asked.ask() instanceof ElectionAsk.TermFloor floor) {
@@ -58,7 +59,7 @@ final class Disturbances implements Checker {
         }
     }
 
-    private void disturbed(long now) {
+    private void recordDisturbance(long now) {
         count++;
         lastNanos = Math.max(lastNanos, now);
     }
@@ -78,12 +79,14 @@ final class Disturbances implements Checker {
         return highestFloor;
     }
 
-    /** Whether the other node would now answer a request of this one, however slow its disk is. */
+    /**
+     * Returns whether {@code other} would now answer a request from {@code node}, regardless of the speed of its disk.
+     */
     boolean canAnswer(NodeId node, NodeId other, World world) {
         return !other.equals(node) && world.isUp(other) && !world.isPaused(other) && world.connected(node, other);
     }
 
-    /** Whether this node has working links in both directions with a majority, counting itself. */
+    /** Returns whether this node has working links in both directions with a majority, counting itself. */
     boolean reachesMajority(NodeId node, World world) {
         int linked = 1;
         for (NodeId other : world.nodes()) {
@@ -94,15 +97,15 @@ final class Disturbances implements Checker {
         return linked >= world.nodes().size() / 2 + 1;
     }
 
-    /** Whether the other node is healthy and messages pass in both directions. */
+    /** Returns whether the other node is healthy and messages pass in both directions. */
     boolean isLinked(NodeId node, NodeId other, World world) {
         return isHealthy(other, world) && world.connected(node, other);
     }
 
-    /** Whether this node could become the leader. */
+    /** Returns whether this node could become the leader. */
     boolean couldLead(NodeId node, World world) {
         if (!world.isUp(node)) {
-            return false; // one that is down from the start has no kernel
+            return false; // a node that has been down from the start has no kernel to query
         }
         if (world.kernel(node, ElectionProgram.PART) instanceof LeaseKernel candidate) {
             NodeId register = world.nodes().get(world.nodes().size() - 1);

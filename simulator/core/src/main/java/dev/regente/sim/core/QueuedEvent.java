@@ -4,12 +4,15 @@ import dev.regente.election.kernel.NodeId;
 import java.util.Locale;
 import java.util.function.LongConsumer;
 
-/** Something that will happen: an item of the event queue. Items are ordered by time, then by sequence number. */
-abstract class Pending {
-    /** The process of an item that stays valid when the node's process ends. */
+/**
+ * A future event in the simulation's event queue: a message delivery, a timer, or another scheduled step. Items are
+ * ordered by time, then by sequence number.
+ */
+abstract class QueuedEvent {
+    /** Replaces the incarnation number in an item that stays valid when the node's process stops. */
     private static final int ANY_PROCESS = -1;
 
-    /** What happens, as {@link Waiting} names it. */
+    /** The kinds of events; {@link Waiting#kind} shows their names. */
     enum Kind {
         MESSAGE(true, true, false),
         TIMER(true, true, true),
@@ -24,11 +27,11 @@ abstract class Pending {
         ACTION(false, false, true);
 
         final String word = name().toLowerCase(Locale.ROOT).replace('_', '-');
-        /** Whether it waits while its process is paused. */
+        /** Whether the event is postponed while its process is paused. */
         final boolean waitsForProcess;
-        /** Whether it keeps a slow node busy for its service time. */
+        /** Whether the event keeps a slow node busy for its service time. */
         final boolean takesTime;
-        /** Whether it cannot happen before its time, even if a person chooses it. */
+        /** Whether the event cannot happen before its due time, even if the user picks it in an interactive run. */
         final boolean isTimed;
 
         Kind(boolean waitsForProcess, boolean takesTime, boolean isTimed) {
@@ -39,43 +42,43 @@ abstract class Pending {
     }
 
     final Kind kind;
-    /** Where it happens; null for an action of the scenario. */
+    /** The node on which the event happens; null for an action of the scenario. */
     final SimNode node;
 
     private final int process;
-    /** The number of the event that caused it; -1 for none. */
+    /** The number of the event that caused this one; -1 for none. */
     long cause;
 
     long time;
     long sequence;
     boolean cancelled;
-    /** Whether a slow node has spent its service time on it. */
+    /** Whether a slow node has already spent its service time on this event. */
     boolean served;
 
-    private Pending(Kind kind, SimNode node, int process, long cause) {
+    private QueuedEvent(Kind kind, SimNode node, int process, long cause) {
         this.kind = kind;
         this.node = node;
         this.process = process;
         this.cause = cause;
     }
 
-    /** Lets it happen now. */
+    /** Executes the event now. */
     abstract void happen(Engine engine);
 
-    /** Describes it for a person who chooses the next event. */
+    /** Describes the event for the user who picks the next event of an interactive run. */
     abstract Waiting describe();
 
-    /** The message or ask that it delivers; null for others. */
+    /** Returns the message or request that this event delivers; null for other events. */
     Object content() {
         return null;
     }
 
-    /** Whether it was cancelled or its process has ended. */
+    /** Returns whether the event was cancelled or its process has stopped. */
     final boolean isObsolete() {
         return cancelled || (process != ANY_PROCESS && (process != node.incarnation || !node.up));
     }
 
-    /** When it happens if nobody intervenes. */
+    /** Returns the time at which the event happens unless the user intervenes. */
     long dueTime() {
         return time;
     }
@@ -85,7 +88,7 @@ abstract class Pending {
     }
 
     /** A message in transit. */
-    static final class Message extends Pending {
+    static final class Message extends QueuedEvent {
         final SimLink link;
         final String part;
         final Object content;
@@ -94,9 +97,9 @@ abstract class Pending {
         final long number;
         /** The id that the sender uses, if it is that of another node; otherwise null. */
         NodeId sender;
-        /** Whether it is in the socket's buffer, where a later cut does not affect it. */
+        /** Whether the message has reached the receiver's socket buffer, where a later cut no longer affects it. */
         boolean arrived;
-        /** Whether a person has lost it. */
+        /** Whether the user dropped the message in an interactive run. */
         boolean lost;
 
         boolean corrupt;
@@ -127,11 +130,11 @@ abstract class Pending {
         }
     }
 
-    /** The end of a timer. */
-    static final class Timeout extends Pending {
+    /** The expiry of a timer. */
+    static final class Timeout extends QueuedEvent {
         private final PartHost<?> part;
         final PartHost.Timer timer;
-        /** The start of the timer for which it is scheduled. */
+        /** The sequence number of the timer start for which this item was scheduled. */
         long order;
 
         Timeout(SimNode node, PartHost<?> part, PartHost.Timer timer) {
@@ -140,12 +143,15 @@ abstract class Pending {
             this.timer = timer;
         }
 
-        /** Whether the timer was neither stopped nor restarted since. */
+        /** Returns whether the timer was neither stopped nor restarted since this item was scheduled. */
         boolean isCurrent() {
             return timer.running && timer.order == order;
         }
 
-        /** Whether the timer fires now. If it was restarted since, this goes back into the queue. */
+        /**
+         * Returns whether the timer fires now. If the timer was restarted since this item was scheduled, queues the
+         * item again for the new due time.
+         */
         boolean fires(Engine engine) {
             boolean fires = isCurrent();
             if (timer.queued == this) {
@@ -177,15 +183,15 @@ abstract class Pending {
     }
 
     /** Any other step: of a process, of its disk or connections, or of the scenario. */
-    static final class Step extends Pending {
+    static final class Step extends QueuedEvent {
         private final Object about;
         private final LongConsumer step;
 
         /**
          * Creates a step.
          *
-         * @param about the ask, or the id at the other end of a connection; null for other kinds
-         * @param step gets the number of the event that caused it
+         * @param about the request, or the id of the node at the other end of a connection; null for other kinds
+         * @param step the action, which receives the number of the causing event
          */
         Step(Kind kind, SimNode node, Object about, long cause, LongConsumer step) {
             super(kind, node, node == null || !node.up ? ANY_PROCESS : node.incarnation, cause);

@@ -1,20 +1,24 @@
 package dev.regente.sim.scenario;
 
-/** A value in {@code cluster.settings}: a text as it stands in the scenario, or a list of such texts on one line. */
-final class SettingValue {
-    static final Form<String> FORM = new Form<>(
+/**
+ * Reads and writes a value in {@code cluster.settings}. The value is kept as text, for the kernel to convert: either a
+ * scalar as written in the scenario, or a list of scalars on one line.
+ */
+final class SettingValueFormat {
+    static final ValueFormat<String> FORM = new ValueFormat<>(
             "5ms",
-            SettingValue::read,
+            SettingValueFormat::read,
             text -> isList(text) ? text : YamlTree.quote(text),
-            Form.anyOf(Forms.TEXT.schema(), Forms.TEXT.list().schema()));
+            ValueFormat.anyOf(
+                    ValueFormats.TEXT.schema(), ValueFormats.TEXT.list().schema()));
 
-    private SettingValue() {}
+    private SettingValueFormat() {}
 
     private static String read(YamlTree tree) {
         if (tree.isMap() || (tree.isList() && tree.items().stream().anyMatch(each -> each.isMap() || each.isList()))) {
             throw tree.error("a setting must be a number, a duration, true or false, a text, or a list of these");
         }
-        return tree.isList() ? tree.flow() : tree.text();
+        return tree.isList() ? tree.toFlowStyle() : tree.text();
     }
 
     private static boolean isList(String text) {

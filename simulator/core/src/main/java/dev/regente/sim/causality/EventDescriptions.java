@@ -11,16 +11,19 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Describes events in sentences, without the fields of messages and notices that are empty, false or zero. */
-final class Sentences {
+/**
+ * Describes simulation events in English, for the explanation of a violation. Fields of messages and notices that are
+ * empty, false or zero are omitted.
+ */
+final class EventDescriptions {
     private static final Pattern EMPTY_FIELD = Pattern.compile("\\b(?!token=)\\w+=(null|false|0|\\[\\])(, |(?=\\]))");
     private static final Pattern TRAILING_COMMA = Pattern.compile(", \\]");
     private static final Pattern NANOS = Pattern.compile("\\b(\\w+)Nanos=(-?[0-9]+)");
 
-    private Sentences() {}
+    private EventDescriptions() {}
 
     /** A message that goes to one or more nodes. */
-    private record Sending(String content, String fate) {}
+    private record SentMessage(String content, String fate) {}
 
     static boolean arrives(Occurrence.Fate fate) {
         return fate != Occurrence.Fate.LOST && fate != Occurrence.Fate.CUT;
@@ -42,7 +45,7 @@ final class Sentences {
             case LINK_DOWN -> who + "loses its connection to " + ((Event.LinkDown<?>) event).peer();
             case ASKED ->
                 who + "receives the request "
-                        + brief(((Event.Asked<?>) event).ask().toString());
+                        + abbreviate(((Event.Asked<?>) event).ask().toString());
             // These two details are part of the fingerprint, so they can be reworded only here.
             case PAUSED -> who + o.detail().replace("stands still", "is paused");
             case RESUMED -> who + "resumes";
@@ -54,12 +57,14 @@ final class Sentences {
     /** Describes the effects of an event, each after a semicolon. */
     static String effects(Occurrence o, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         StringBuilder text = new StringBuilder();
-        Map<Sending, String> sent = new LinkedHashMap<>(); // the receivers of each message
+        Map<SentMessage, String> sent = new LinkedHashMap<>(); // the receivers of each message
         for (Occurrence.Sent each : o.sent()) {
             boolean routine = routineType.test(each.type());
-            if (!routine || arrives(each.fate())) { // a routine message: only its type, and only if it arrives
+            if (!routine
+                    || arrives(each.fate())) { // A routine message is shown only by its type, and only if it arrives.
                 sent.merge(
-                        new Sending(routine ? each.type() : content(each.type(), each.message()), fate(each.fate())),
+                        new SentMessage(
+                                routine ? each.type() : content(each.type(), each.message()), fate(each.fate())),
                         each.to().toString(),
                         (some, more) -> some + ", " + more);
             }
@@ -74,7 +79,7 @@ final class Sentences {
                 .append(store));
         List<String> notices = o.notices().stream()
                 .filter(routineNotice.negate())
-                .map(notice -> brief(notice.toString()))
+                .map(notice -> abbreviate(notice.toString()))
                 .toList();
         text.append(notices.isEmpty() ? "" : "; publishes " + String.join(", ", notices));
         o.explanations().forEach(why -> text.append("; says \"").append(why).append('"'));
@@ -102,11 +107,11 @@ final class Sentences {
             return type + "[" + text + "]";
         }
         int open = text.indexOf('[');
-        return open < 0 ? type : brief(type + text.substring(open));
+        return open < 0 ? type : abbreviate(type + text.substring(open));
     }
 
     /** Removes empty fields, and turns nanoseconds into seconds. */
-    static String brief(String record) {
+    static String abbreviate(String record) {
         Matcher nanos = NANOS.matcher(EMPTY_FIELD.matcher(record).replaceAll(""));
         String text = nanos.replaceAll(
                 found -> found.group(1) + "=" + Trace.seconds(Long.parseLong(found.group(2)), 6) + "s");

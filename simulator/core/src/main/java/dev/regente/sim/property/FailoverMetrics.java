@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Measures the first fail-over: the time from the crash of the leader to the first suspicion, to the next leader, and
- * to the moment at which all running nodes agree. Counts suspicions of running nodes. Must be called after the
- * {@link LeaderView}.
+ * Measures the first failover of a run: the time from the crash of the leader to the first suspicion, to the next
+ * leader, and to the moment at which all running nodes agree. Counts suspicions of running nodes. Must be called after
+ * the {@link LeaderView}.
  */
-public final class FailOver implements Checker {
+public final class FailoverMetrics implements Checker {
     private static final long NEVER = -1;
 
     private final LeaderView view;
@@ -25,19 +25,20 @@ public final class FailOver implements Checker {
     private long electedNanos = NEVER;
     private long agreedNanos = NEVER;
     private long falseSuspicions;
-    /** Whether the nodes say whom they suspect. */
+    /** Whether the nodes publish their suspicions. */
     private boolean namesSuspects;
 
     private long elections;
-    /** Who led after the last event with notices. */
+    /** The leader after the last event that published notices. */
     private NodeId leader;
 
     /**
      * Creates a checker that reads the leaders from this view, and measures from this moment on.
      *
-     * @param namesSuspects whether the nodes surely say whom they suspect; otherwise only once one has done so
+     * @param namesSuspects whether the algorithm is known to publish its suspicions; if false, false suspicions are
+     *     reported only once a node has published a suspicion
      */
-    public FailOver(LeaderView view, long fromNanos, boolean namesSuspects) {
+    public FailoverMetrics(LeaderView view, long fromNanos, boolean namesSuspects) {
         this.view = view;
         this.namesSuspects = namesSuspects;
         this.fromNanos = fromNanos;
@@ -78,7 +79,10 @@ public final class FailOver implements Checker {
         }
     }
 
-    /** The figures for the report: milliseconds after the crash, null for what did not happen; and the counts. */
+    /**
+     * Returns the figures for the report: the counts, and the times in milliseconds after the crash, which are null for
+     * steps that did not happen.
+     */
     public Map<String, Object> report() {
         Map<String, Object> report = new TreeMap<>();
         report.put("timeToDetectMillis", millisAfterCrash(detectedNanos));

@@ -6,17 +6,18 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 
 /**
- * Checks {@code leader-within-bound} (L1): while a node that may lead has working links in both directions with a
- * majority, and no disturbance happens for the bound, some node leads within it. Unlike {@code agreed-leader} it
- * assumes nothing about the other nodes: they may be cut off for ever, in one direction or in both.
+ * Checks the liveness property {@code leader-within-bound} (guarantee L1): if an eligible node has working two-way
+ * links with a majority, and nothing disturbs the cluster, some node leads within the time bound. Unlike
+ * {@code agreed-leader}, it assumes nothing about the other nodes: they may be cut off forever, in one direction or in
+ * both.
  */
-public final class LeaderWithinBound implements Checker {
-    private final Disturbances disturbances;
+public final class LeaderWithinBoundCheck implements Checker {
+    private final DisturbanceTracker disturbances;
     private final long boundNanos;
     private long ledNanos;
     private boolean reported;
 
-    LeaderWithinBound(Disturbances disturbances, long boundNanos) {
+    LeaderWithinBoundCheck(DisturbanceTracker disturbances, long boundNanos) {
         this.disturbances = disturbances;
         this.boundNanos = boundNanos;
     }

@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Judges broken properties by the claims of the algorithm. A broken property fails the run if its assumptions hold, or
- * if the scenario names it under {@code always}; otherwise it is a finding. A problem that is no election property,
- * such as a kernel that throws, always fails the run.
+ * Decides whether a violated property fails the run, based on what the algorithm guarantees (its claims). A violation
+ * fails the run if the property's assumptions still hold, or if the scenario lists the property under {@code always};
+ * otherwise it is only reported, as a finding. Problems other than election properties, such as an exception in a
+ * kernel, always fail the run.
  */
-public record Claims(
+public record ClaimsJudge(
         Map<String, Set<Assumption>> claims,
         Set<String> always,
         Assumptions assumptions,

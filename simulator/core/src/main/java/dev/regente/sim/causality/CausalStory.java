@@ -17,28 +17,29 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * The events that led to a violation, in sentences: those of its causal past, numbered from 1. The start has no number.
- * Routine events, such as heartbeats and new connections, have none either and are only counted by kind. A write and
- * its consequences are one sentence. An event that repeats an earlier one, except for times and rounds, refers to its
- * number.
+ * Explains a violation as a numbered list of the events that led to it (its causal past).
+ *
+ * <p>To keep the list short, the start of the nodes is summarized in one line, and routine events such as heartbeats
+ * and new connections are only counted. A disk write and its consequences share one sentence. An event that repeats an
+ * earlier one, apart from times and round numbers, refers to the earlier step.
  */
-public final class Story implements Checker {
+public final class CausalStory implements Checker {
     private static final Pattern TIMES =
             Pattern.compile("\\bround=-?[0-9]+|-?[0-9]+\\.[0-9]+ ?s|\\w+Millis=[0-9]+|[0-9]+ ms");
 
-    private final Causes causes;
+    private final CausalGraph causes;
     private final Predicate<String> routineType;
     private final Predicate<Notice> routineNotice;
-    private final List<Told> told = new ArrayList<>();
+    private final List<DescribedEvent> events = new ArrayList<>();
 
     /**
      * An event in words.
      *
      * @param effects its effects, each after a semicolon
-     * @param routine the kind of a routine event; else null
+     * @param routine the name under which a routine event is counted; null for other events
      * @param begins whether the event is only the start of the node
      */
-    private record Told(
+    private record DescribedEvent(
             long atNanos, NodeId node, String what, String effects, String routine, boolean begins, boolean durable) {}
 
     /**
@@ -47,7 +48,7 @@ public final class Story implements Checker {
      * @param routineType whether messages of this type are routine
      * @param routineNotice whether this notice is routine
      */
-    public Story(Causes causes, Predicate<String> routineType, Predicate<Notice> routineNotice) {
+    public CausalStory(CausalGraph causes, Predicate<String> routineType, Predicate<Notice> routineNotice) {
         this.causes = causes;
         this.routineType = routineType;
         this.routineNotice = routineNotice;
@@ -60,11 +61,11 @@ public final class Story implements Checker {
                 && o.sent().isEmpty()
                 && o.explanations().isEmpty()
                 && o.failure() == null;
-        told.add(new Told(
+        events.add(new DescribedEvent(
                 o.atNanos(),
                 o.kind() == Occurrence.Kind.DROPPED ? null : o.node(),
-                Sentences.describe(o),
-                Sentences.effects(o, routineType, routineNotice),
+                EventDescriptions.describe(o),
+                EventDescriptions.effects(o, routineType, routineNotice),
                 isRoutine(o) ? routineKind(o) : null,
                 begins,
                 o.kind() == Occurrence.Kind.DURABLE));
@@ -72,14 +73,14 @@ public final class Story implements Checker {
 
     private boolean isRoutine(Occurrence o) {
         boolean publishes = !o.notices().stream().allMatch(routineNotice);
-        boolean sends =
-                o.sent().stream().anyMatch(sent -> !routineType.test(sent.type()) && Sentences.arrives(sent.fate()));
+        boolean sends = o.sent().stream()
+                .anyMatch(sent -> !routineType.test(sent.type()) && EventDescriptions.arrives(sent.fate()));
         if (publishes || sends || o.failure() != null) {
             return false;
         }
         boolean writes = !o.written().isEmpty();
         return switch (o.kind()) {
-            // a message is not routine if its handler writes and sends nothing: then the answer waits for the write
+            // A handler that writes but sends nothing is not routine, because its answer waits for the write.
             case RECEIVED ->
                 routineType.test(o.messageType()) && (!writes || !o.sent().isEmpty());
             case DURABLE, TIMER, LINK_UP -> !writes;
@@ -128,7 +129,7 @@ public final class Story implements Checker {
                     line.event < 0
                             ? "      (" + line.text + ")"
                             : " ".repeat(++number < 10 ? 3 : number < 100 ? 2 : number < 1_000 ? 1 : 0) + number + ". "
-                                    + Trace.seconds(told.get(line.event).atNanos(), 6) + " s, event " + line.event
+                                    + Trace.seconds(events.get(line.event).atNanos(), 6) + " s, event " + line.event
                                     + ": " + line.text + ".");
         }
         story.add("      Broken: " + text);
@@ -137,13 +138,13 @@ public final class Story implements Checker {
 
     private List<Line> lines(BitSet past) {
         List<Line> lines = new ArrayList<>();
-        Map<Integer, Line> writes = new HashMap<>(); // looked up by event: the sentence that a durable write completes
-        Map<String, Integer> said = new HashMap<>(); // looked up by sentence: its number
+        Map<Integer, Line> writes = new HashMap<>(); // the line of each event, to append its completed write
+        Map<String, Integer> stepNumbers = new HashMap<>(); // the step number of each sentence so far
         Map<String, Integer> routine = new TreeMap<>();
         int end = past.length() - 1;
         int first = describeStart(past, lines);
         for (int event = past.nextSetBit(first); event >= 0; event = past.nextSetBit(event + 1)) {
-            Told each = told.get(event);
+            DescribedEvent each = events.get(event);
             Line begun = each.durable() ? writes.get(causes.cause(event)) : null;
             if (each.routine() != null && event != end) {
                 routine.merge(each.routine(), 1, (a, b) -> a + b);
@@ -155,7 +156,8 @@ public final class Story implements Checker {
                         .append(each.effects().replaceFirst(";", ""));
             } else {
                 String sentence = each.what() + each.effects();
-                Integer number = said.putIfAbsent(TIMES.matcher(sentence).replaceAll(""), said.size() + 1);
+                Integer number =
+                        stepNumbers.putIfAbsent(TIMES.matcher(sentence).replaceAll(""), stepNumbers.size() + 1);
                 if (number != null && event != end) {
                     routine.merge("repeat of step " + number, 1, (a, b) -> a + b);
                 } else {
@@ -171,18 +173,18 @@ public final class Story implements Checker {
 
     private static void addRoutine(Map<String, Integer> routine, List<Line> lines) {
         if (!routine.isEmpty()) {
-            lines.add(new Line(-1, "routine events: " + counted(routine)));
+            lines.add(new Line(-1, "routine events: " + formatCounts(routine)));
             routine.clear();
         }
     }
 
-    /** Describes the first events, as long as they only start nodes. Returns the event after them. */
+    /** Summarizes the leading events that only start nodes. Returns the number of the first event after them. */
     private int describeStart(BitSet past, List<Line> lines) {
         List<String> plain = new ArrayList<>();
         List<String> others = new ArrayList<>();
         int event = past.nextSetBit(0);
-        while (event >= 0 && told.get(event).begins()) {
-            Told each = told.get(event);
+        while (event >= 0 && events.get(event).begins()) {
+            DescribedEvent each = events.get(event);
             String node = each.node().toString();
             if (!each.effects().isEmpty()) {
                 others.add(node + each.effects().replaceFirst(";", ""));
@@ -200,7 +202,7 @@ public final class Story implements Checker {
         return event < 0 ? past.length() : event;
     }
 
-    private static String counted(Map<String, Integer> routine) {
+    private static String formatCounts(Map<String, Integer> routine) {
         StringBuilder text = new StringBuilder();
         routine.forEach((kind, count) -> text.append(text.isEmpty() ? "" : ", ")
                 .append(count == 1 ? "" : count + " x ")

@@ -10,22 +10,23 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Runs a simulation before time zero, in a calm network, where nothing is checked or counted. Keeps the last notices of
- * each process and repeats them at time zero for the checkers.
+ * Brings a simulation into a steady state before time zero, for example with an elected leader. During this phase the
+ * network has no faults, and nothing is checked or counted. The last notices of each process are repeated at time zero,
+ * so that checkers know the initial state.
  */
-final class Settling implements Checker {
+final class SteadyStateSetup implements Checker {
     private static final long MILLI = 1_000_000;
 
     private final Engine engine;
     private final Map<NodeId, Map<String, Notice>> published = new TreeMap<>();
 
-    private Settling(Engine engine) {
+    private SteadyStateSetup(Engine engine) {
         this.engine = engine;
     }
 
     /** Runs until the condition holds at a whole millisecond. Returns false if it does not within this time. */
     static boolean run(Engine engine, Predicate<World> condition, long mostNanos) {
-        Settling settling = new Settling(engine);
+        SteadyStateSetup settling = new SteadyStateSetup(engine);
         engine.checkers.add(settling);
         try {
             for (long now = MILLI; now <= mostNanos; now += MILLI) {

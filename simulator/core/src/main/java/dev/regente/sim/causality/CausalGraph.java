@@ -18,18 +18,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Records, for every event of a run, the two events that led to it: the previous one on its node, and the one that sent
- * its message, started its timer or requested its write. This is happens-before (Lamport, 1978); the causal past of an
- * event is everything that can be reached this way.
+ * The happens-before graph of a run (Lamport, 1978). Each event has up to two predecessors: the previous event on its
+ * node, and the event that sent its message, started its timer or requested its write. The causal past of an event is
+ * everything that can be reached along these edges.
  *
  * <p>An event that leaves its node unchanged (same saved state, no timer started or stopped, nothing written), such as
  * the rejection of a message, leads only to what it sent and requested. Later events on its node would have happened
  * without it.
  *
- * <p>Changes of the world, such as a partition, send no messages but may influence everything after them. So they
- * belong to every causal past that ends after them.
+ * <p>Faults and repairs, such as a partition, send no messages but may influence everything after them. So they belong
+ * to every causal past that ends after them.
  */
-public final class Causes implements Checker {
+public final class CausalGraph implements Checker {
     private static final Pattern NODE = Pattern.compile("\\bn([0-9]{1,9})\\b");
 
     private final Map<NodeId, Integer> last = new TreeMap<>();
@@ -43,11 +43,12 @@ public final class Causes implements Checker {
     private int size;
 
     /**
-     * Creates a recorder for violations in which nodes hold something that only one may hold, such as the lead.
+     * Creates an empty graph. For a violation of mutual exclusion, such as two leaders, the graph must know when each
+     * node acquired the exclusive role.
      *
-     * @param holds whether a notice says that its node now holds this
+     * @param holds tests whether a notice says that its node has acquired that role
      */
-    public Causes(Predicate<Notice> holds) {
+    public CausalGraph(Predicate<Notice> holds) {
         this.holds = holds;
     }
 
@@ -70,11 +71,11 @@ public final class Causes implements Checker {
         }
         before[size] = previous == null ? -1 : previous;
         cause[size] = (int) o.cause();
-        world.set(size, isWorld(o.kind()));
+        world.set(size, isFaultOrRepair(o.kind()));
         size++;
     }
 
-    /** Whether the event changed its node. */
+    /** Returns whether the event changed its node. */
     private boolean changesNode(Occurrence o, World where) {
         if (o.part() == null) {
             return true;
@@ -88,8 +89,8 @@ public final class Causes implements Checker {
         };
     }
 
-    /** Whether this kind of event comes from outside the program. */
-    private static boolean isWorld(Occurrence.Kind kind) {
+    /** Returns whether this kind of event is a fault or a repair, and so not caused by the simulated program. */
+    private static boolean isFaultOrRepair(Occurrence.Kind kind) {
         return switch (kind) {
             case CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> true;
             default -> false;
@@ -136,10 +137,10 @@ public final class Causes implements Checker {
     }
 
     /**
-     * Returns the causal past of a violation that was found after the last event. It ends with the last event of {@code
-     * node} and, for each other node in the text (as in {@code [n2, n5] all lead}), with the last event by which that
-     * node came to hold something, or else the last that changed it. If no node is named, it ends with the last events
-     * of all nodes.
+     * Returns the causal past of a violation that was found after the last event. It is traced back from the last event
+     * of {@code node}, and from one event of each other node that the text names (as in {@code [n2, n5] all lead}): the
+     * last event in which that node acquired the exclusive role, or else the last that changed it. If no node is named,
+     * it is traced back from the last events of all nodes.
      *
      * @param node where the violation was found; null if not on a node
      */

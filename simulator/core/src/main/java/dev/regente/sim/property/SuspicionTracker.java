@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Knows which nodes each node suspects, from the notices of all parts, and counts the suspicions. */
-final class Suspicions implements Checker {
+/** Tracks which nodes each node suspects of having crashed, from the published notices, and counts the suspicions. */
+final class SuspicionTracker implements Checker {
     private final Map<NodeId, Set<NodeId>> suspects = new TreeMap<>();
     private final Map<NodeId, Long> counts = new TreeMap<>();
 
@@ -35,12 +35,12 @@ final class Suspicions implements Checker {
         }
     }
 
-    /** Whether this node has suspected the other one and not trusted it since. */
+    /** Returns whether this node has suspected the other one and not trusted it since. */
     boolean suspects(NodeId node, NodeId other) {
         return suspects.getOrDefault(node, Set.of()).contains(other);
     }
 
-    /** How often any node has suspected this one. */
+    /** Returns how often any node has suspected this one. */
     long count(NodeId node) {
         return counts.getOrDefault(node, 0L);
     }

@@ -8,41 +8,44 @@ import dev.regente.sim.scenario.ScenarioException;
 import java.util.List;
 
 /**
- * Elects {@code cluster.initial-leader} before time zero at the levels with tokens, where a leader needs promises of a
- * majority. The same kernels hold the election, in a calm network and with a single candidate. So terms, promises,
- * barriers and leases at time zero are those of a real election.
+ * Elects the scenario's {@code cluster.initial-leader} before time zero, at the safety levels where a leader needs the
+ * votes of a majority. The real kernels hold this election, in a fault-free network and with a single candidate, so
+ * terms, votes and leases at time zero are those of a real election.
  */
-final class InitialLeader {
-    private static final long MOST_NANOS = 60_000_000_000L;
+final class InitialLeaderSetup {
+    private static final long MAX_SETUP_NANOS = 60_000_000_000L;
 
-    private final NodeId chosen;
+    private final NodeId leader;
     private final Scenario.Cluster cluster;
     private boolean othersEligible;
 
-    InitialLeader(Scenario.Cluster cluster) {
+    InitialLeaderSetup(Scenario.Cluster cluster) {
         this.cluster = cluster;
-        this.chosen = cluster.initialLeader();
+        this.leader = cluster.initialLeader();
     }
 
     void settle(Simulation simulation) {
         simulation.at(0, s -> {
-            s.restart(chosen); // even a node that is down at time zero: it leads until then
+            s.restart(leader); // also if it is down at time zero: it leads first, and is crashed below
             makeOthersEligible(s, false);
         });
-        if (!simulation.settle(world -> settled(simulation), MOST_NANOS)) {
-            throw new ScenarioException("cluster.initial-leader " + chosen.number()
+        if (!simulation.settle(world -> advanceSetup(simulation), MAX_SETUP_NANOS)) {
+            throw new ScenarioException("cluster.initial-leader " + leader.number()
                     + " cannot be elected before the run, even in a network without faults (" + down(cluster.down())
                     + " of " + cluster.ids().size()
                     + " nodes down); keep a majority of the nodes up, and check the heartbeat, timeout and lease");
         }
-        if (cluster.down().contains(chosen)) {
-            simulation.at(0, s -> s.crash(chosen, false));
+        if (cluster.down().contains(leader)) {
+            simulation.at(0, s -> s.crash(leader, false));
         }
     }
 
-    /** Makes the others eligible once all follow the leader. Returns true when they know it: time zero can begin. */
-    private boolean settled(Simulation simulation) {
-        if (!chosen.equals(ElectionChecks.agreedLeader(simulation))) {
+    /**
+     * Makes the other nodes eligible again once all of them follow the leader. Returns true on a later call, when they
+     * have processed that change and time zero can begin.
+     */
+    private boolean advanceSetup(Simulation simulation) {
+        if (!leader.equals(ElectionChecks.agreedLeader(simulation))) {
             return false;
         }
         boolean known = othersEligible;
@@ -59,7 +62,7 @@ final class InitialLeader {
 
     private void makeOthersEligible(Simulation simulation, boolean eligible) {
         for (NodeId node : simulation.nodes()) {
-            if (!node.equals(chosen)) {
+            if (!node.equals(leader)) {
                 simulation.ask(node, ElectionProgram.PART, new ElectionAsk.Eligible(eligible, "initial-leader"));
             }
         }

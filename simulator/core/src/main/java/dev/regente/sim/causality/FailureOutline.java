@@ -16,15 +16,16 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * A failed run in a few numbered steps: its faults, its changes of leader, and the events of the application. Unlike a {@link Story} it
- * leaves out how leaders were elected, and includes what is not in the causal past, such as a crash or a message that never arrived.
+ * Summarizes a failed run in a few numbered steps: its faults, its leader changes, and the events of the application.
+ * Unlike {@link CausalStory}, it omits how leaders were elected, and includes events outside the causal past of the
+ * violation, such as a crash or a message that never arrived.
  */
-public final class Outline implements Checker {
+public final class FailureOutline implements Checker {
 
-    /** The most steps in an outline. */
-    public static final int MOST_STEPS = 15;
+    /** The maximum number of steps in an outline. */
+    public static final int MAX_STEPS = 15;
 
-    /** The kinds of step, of which the first are kept if there are too many. */
+    /** The kinds of steps. If there are too many steps, the kind helps to decide which are kept. */
     private enum Kind {
         FAULT,
         LEADER,
@@ -32,7 +33,11 @@ public final class Outline implements Checker {
         MESSAGE
     }
 
-    /** @param values the words and numbers in its notices and messages */
+    /**
+     * One step of the outline.
+     *
+     * @param values the field values in the step's notices and messages, used to find related steps
+     */
     private record Step(long atNanos, Kind kind, String text, Set<String> values) {}
 
     private final List<Step> steps = new ArrayList<>();
@@ -41,28 +46,32 @@ public final class Outline implements Checker {
     @Override
     public void after(Occurrence o, World world) {
         switch (o.kind()) {
-            case CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> fault(o);
+            case CRASHED, PAUSED, RESUMED, NETWORK, DISK, NODE -> addFault(o);
             case DROPPED -> {
                 if (applicationMessages.contains(o.messageNumber())) {
-                    steps.add(new Step(o.atNanos(), Kind.MESSAGE, Sentences.describe(o), values(List.of(o.message()))));
+                    steps.add(new Step(
+                            o.atNanos(), Kind.MESSAGE, EventDescriptions.describe(o), values(List.of(o.message()))));
                 }
             }
             default -> {
                 if (o.kind() == Occurrence.Kind.STARTED && o.atNanos() > 0) {
-                    fault(o);
+                    addFault(o);
                 }
                 if (LeaderView.PART.equals(o.part())) {
-                    o.notices().forEach(notice -> leaderChange(o, notice));
+                    o.notices().forEach(notice -> addLeaderChange(o, notice));
                 } else {
-                    application(o);
+                    addApplicationEvent(o);
                 }
             }
         }
     }
 
-    /** Adds a fault or a repair. Those of one moment, such as the cuts of several links, are one step. */
-    private void fault(Occurrence o) {
-        String text = Sentences.describe(o);
+    /**
+     * Adds a fault or a repair. Faults at the same instant, such as the cuts of several links, are merged into one
+     * step.
+     */
+    private void addFault(Occurrence o) {
+        String text = EventDescriptions.describe(o);
         Step last = steps.isEmpty() ? null : steps.get(steps.size() - 1);
         if (last == null || last.kind() != Kind.FAULT || last.atNanos() != o.atNanos()) {
             steps.add(new Step(o.atNanos(), Kind.FAULT, text, Set.of()));
@@ -72,7 +81,7 @@ public final class Outline implements Checker {
         }
     }
 
-    private void leaderChange(Occurrence o, Notice notice) {
+    private void addLeaderChange(Occurrence o, Notice notice) {
         if (notice instanceof ElectionNotice.Elected elected) {
             String token = elected.token() == 0 ? "" : " with token " + elected.token();
             steps.add(new Step(o.atNanos(), Kind.LEADER, o.node() + " becomes the leader" + token, Set.of()));
@@ -81,17 +90,17 @@ public final class Outline implements Checker {
         }
     }
 
-    private void application(Occurrence o) {
+    private void addApplicationEvent(Occurrence o) {
         o.sent().forEach(sent -> applicationMessages.add(sent.number()));
         boolean isResult = !o.notices().isEmpty() || o.failure() != null;
         if (isResult || o.message() != null || !o.sent().isEmpty()) {
-            String text = Sentences.describe(o) + Sentences.effects(o, type -> false, notice -> false);
+            String text = EventDescriptions.describe(o) + EventDescriptions.effects(o, type -> false, notice -> false);
             List<?> content = isResult || o.message() == null ? o.notices() : List.of(o.message());
             steps.add(new Step(o.atNanos(), isResult ? Kind.RESULT : Kind.MESSAGE, text, values(content)));
         }
     }
 
-    /** Returns the values in the texts of records, which follow an equals sign. */
+    /** Extracts the field values from the {@code toString()} of each record. */
     private static Set<String> values(List<?> records) {
         Set<String> values = new TreeSet<>();
         for (Object each : records) {
@@ -103,7 +112,10 @@ public final class Outline implements Checker {
         return values;
     }
 
-    /** Returns the steps. If there are too many, it prefers the latest, and those about the same values as the last result. */
+    /**
+     * Returns the steps as numbered lines. If there are too many, it prefers later steps, and steps that mention the
+     * same values as the application's last result.
+     */
     public List<String> lines() {
         Set<String> disputed = steps.stream()
                 .filter(step -> step.kind() == Kind.RESULT)
@@ -114,8 +126,8 @@ public final class Outline implements Checker {
                 .boxed()
                 .sorted(Comparator.<Integer>comparingInt(i -> rank(steps.get(i), disputed))
                         .thenComparing(Comparator.reverseOrder()))
-                .limit(MOST_STEPS)
-                .filter(i -> steps.size() <= MOST_STEPS || rank(steps.get(i), disputed) < Integer.MAX_VALUE)
+                .limit(MAX_STEPS)
+                .filter(i -> steps.size() <= MAX_STEPS || rank(steps.get(i), disputed) < Integer.MAX_VALUE)
                 .sorted()
                 .toList();
         List<String> lines = new ArrayList<>();

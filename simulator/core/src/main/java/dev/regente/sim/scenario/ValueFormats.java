@@ -4,87 +4,92 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sim.core.Latency;
 import java.util.List;
 
-/** The forms of values that several keys of a scenario share. */
-final class Forms {
-    static final Form<String> TEXT =
-            Form.of("x", text -> text, YamlTree::quote, "{'type': ['string', 'number', 'boolean']}");
-    private static final Form<String> TRUE_OR_FALSE =
-            Form.text("true", "true|false", "expected true or false, not \"{}\"");
-    static final Form<Boolean> YES_OR_NO =
-            new Form<>("true", TRUE_OR_FALSE.read().andThen(Boolean::valueOf), Object::toString, "{'type': 'boolean'}");
-    static final Form<Integer> COUNT = Form.number("the number", 1, Integer.MAX_VALUE);
+/** The value formats that several keys of a scenario file share, such as durations, node ids and latencies. */
+final class ValueFormats {
+    static final ValueFormat<String> TEXT =
+            ValueFormat.of("x", text -> text, YamlTree::quote, "{'type': ['string', 'number', 'boolean']}");
+    private static final ValueFormat<String> TRUE_OR_FALSE =
+            ValueFormat.text("true", "true|false", "expected true or false, not \"{}\"");
+    static final ValueFormat<Boolean> YES_OR_NO = new ValueFormat<>(
+            "true", TRUE_OR_FALSE.read().andThen(Boolean::valueOf), Object::toString, "{'type': 'boolean'}");
+    static final ValueFormat<Integer> COUNT = ValueFormat.number("the number", 1, Integer.MAX_VALUE);
 
     /** A duration or moment, which may be 0. */
-    static final Form<Long> TIME = Form.of("2s", Units::nanos, Units::duration, quantity("ns|us|ms|s|m|h"))
+    static final ValueFormat<Long> TIME = ValueFormat.of(
+                    "2s", Units::nanos, Units::duration, quantity("ns|us|ms|s|m|h"))
             .named("duration");
     /** A duration of more than 0. */
-    static final Form<Long> DURATION = Form.of("2s", Forms::positiveNanos, Units::duration, TIME.schema());
+    static final ValueFormat<Long> DURATION =
+            ValueFormat.of("2s", ValueFormats::positiveNanos, Units::duration, TIME.schema());
 
-    static final Form<Long> SHARE =
-            Form.of("1%", Units::ppb, Units::share, quantity("%|ppm|ppb")).named("share");
+    static final ValueFormat<Long> SHARE = ValueFormat.of("1%", Units::ppb, Units::share, quantity("%|ppm|ppb"))
+            .named("share");
     /** A probability in parts per million. */
-    static final Form<Integer> PROBABILITY =
-            Form.of("1%", Forms::ppm, ppm -> Units.share(ppm * 1_000L), SHARE.schema());
+    static final ValueFormat<Integer> PROBABILITY =
+            ValueFormat.of("1%", ValueFormats::ppm, ppm -> Units.share(ppm * 1_000L), SHARE.schema());
 
-    static final Form<NodeId> ID = Form.of(
+    static final ValueFormat<NodeId> ID = ValueFormat.of(
                     "5",
                     text -> NodeId.of(Integer.parseInt(text)),
                     id -> "" + id.number(),
                     "{'type': 'integer', 'minimum': 0}")
             .named("id");
-    static final Form<List<NodeId>> IDS = ID.list().named("ids");
+    static final ValueFormat<List<NodeId>> IDS = ID.list().named("ids");
 
-    static final Form<Proposition> PROPERTY = Form.of(
+    static final ValueFormat<Proposition> PROPERTY = ValueFormat.of(
                     "agreed-leader",
                     Proposition::parse,
                     what -> YamlTree.quote(what.toString()),
                     "{'type': 'string', 'pattern': '^(not +)?[a-z][a-z-]*( *\\\\([^()]*\\\\))?$'}")
             .named("property");
-    static final Form<List<Proposition>> PROPERTIES = PROPERTY.oneOrMore().named("property-list");
+    static final ValueFormat<List<Proposition>> PROPERTIES =
+            PROPERTY.oneOrMore().named("property-list");
 
     private static final int DISTRIBUTIONS = 6;
-    private static final Block<Latency.Lognormal> LOGNORMAL = Block.of(
+    private static final BlockFormat<Latency.Lognormal> LOGNORMAL = BlockFormat.of(
             "lognormal",
-            Forms::lognormal,
-            Key.optional("median", DURATION, null, Latency.Lognormal::medianNanos),
-            Key.optional("p99", DURATION, null, Latency.Lognormal::p99Nanos));
-    private static final Block<Latency.Normal> NORMAL = Block.of(
+            ValueFormats::lognormal,
+            KeyFormat.optional("median", DURATION, null, Latency.Lognormal::medianNanos),
+            KeyFormat.optional("p99", DURATION, null, Latency.Lognormal::p99Nanos));
+    private static final BlockFormat<Latency.Normal> NORMAL = BlockFormat.of(
             "normal",
             Latency.Normal::new,
-            Key.needed("mean", DURATION, Latency.Normal::meanNanos),
-            Key.needed("deviation", DURATION, Latency.Normal::deviationNanos));
-    private static final Form<Double> SHAPE = Form.of(
+            KeyFormat.required("mean", DURATION, Latency.Normal::meanNanos),
+            KeyFormat.required("deviation", DURATION, Latency.Normal::deviationNanos));
+    private static final ValueFormat<Double> SHAPE = ValueFormat.of(
                     "2.5", Double::valueOf, Object::toString, "{'type': 'number', 'exclusiveMinimum': 1}")
-            .orSay("shape must be a number greater than 1, like 2.5; not \"{}\"");
-    private static final Block<Latency.Pareto> PARETO = Block.of(
+            .withErrorMessage("shape must be a number greater than 1, like 2.5; not \"{}\"");
+    private static final BlockFormat<Latency.Pareto> PARETO = BlockFormat.of(
             "pareto",
             Latency.Pareto::new,
-            Key.needed("least", DURATION, Latency.Pareto::leastNanos),
-            Key.needed("shape", SHAPE, Latency.Pareto::shape));
+            KeyFormat.required("least", DURATION, Latency.Pareto::leastNanos),
+            KeyFormat.required("shape", SHAPE, Latency.Pareto::shape));
 
     /** A file with measured times. */
     private record MeasuredFile(String name, String column, String unit) {}
 
-    private static final Form<MeasuredFile> MEASURED_FILE = whole(Block.of(
+    private static final ValueFormat<MeasuredFile> MEASURED_FILE = fileOrName(BlockFormat.of(
             "measured",
             MeasuredFile::new,
-            Key.needed("file", TEXT, MeasuredFile::name),
-            Key.optional("column", TEXT, null, MeasuredFile::column),
-            Key.optional(
+            KeyFormat.required("file", TEXT, MeasuredFile::name),
+            KeyFormat.optional("column", TEXT, null, MeasuredFile::column),
+            KeyFormat.optional(
                     "unit",
-                    Form.text("ms", "ns|us|ms|s", "unit must be one of ns, us, ms, s; not \"{}\""),
+                    ValueFormat.text("ms", "ns|us|ms|s", "unit must be one of ns, us, ms, s; not \"{}\""),
                     null,
                     MeasuredFile::unit)));
-    private static final Form<List<Long>> MEASURED =
+    private static final ValueFormat<List<Long>> MEASURED =
             TIME.list().orFile(MEASURED_FILE, (files, file) -> files.times(file.name(), file.column(), file.unit()));
-    /** The distributions, each with its key; then what is added to each draw. */
-    private static final Form<Latency> DISTRIBUTION = new Block<Latency>(
+    /**
+     * A latency distribution: one key for each kind, followed by {@code plus}, a constant that is added to each sample.
+     */
+    private static final ValueFormat<Latency> DISTRIBUTION = new BlockFormat<Latency>(
                     "latency",
-                    Forms::distribution,
+                    ValueFormats::distribution,
                     List.of(
                             distribution(
                                     "uniform",
-                                    TIME.list().as(Forms::uniform, it -> List.of(it.loNanos(), it.hiNanos())),
+                                    TIME.list().as(ValueFormats::uniform, it -> List.of(it.loNanos(), it.hiNanos())),
                                     Latency.Uniform.class),
                             distribution(
                                     "exponential",
@@ -97,14 +102,14 @@ final class Forms {
                                     "measured",
                                     MEASURED.as(Latency.Measured::new, Latency.Measured::nanos),
                                     Latency.Measured.class),
-                            Key.optional(
+                            KeyFormat.optional(
                                     "plus",
                                     TIME,
                                     0L,
                                     it -> it instanceof Latency.Shifted shifted ? shifted.byNanos() : 0L)))
             .inBraces();
     /** A duration, or a distribution of durations. */
-    static final Form<Latency> LATENCY = new Form<>(
+    static final ValueFormat<Latency> LATENCY = new ValueFormat<>(
                     "{ uniform: [1ms, 5ms] }",
                     tree -> tree.isMap()
                             ? DISTRIBUTION.read().apply(tree)
@@ -112,19 +117,19 @@ final class Forms {
                     it -> it instanceof Latency.Uniform even && even.loNanos() == even.hiNanos()
                             ? Units.duration(even.loNanos())
                             : DISTRIBUTION.write().apply(it),
-                    () -> Form.anyOf(TIME.schema(), DISTRIBUTION.schema()))
+                    () -> ValueFormat.anyOf(TIME.schema(), DISTRIBUTION.schema()))
             .named("latency");
 
-    private Forms() {}
+    private ValueFormats() {}
 
-    /** The form of a file with options, or of its name alone. */
-    private static Form<MeasuredFile> whole(Block<MeasuredFile> block) {
-        Form<MeasuredFile> braces = block.inBraces();
-        return new Form<>(
+    /** Returns a format that accepts either a map with the file name and options, or just the file name. */
+    private static ValueFormat<MeasuredFile> fileOrName(BlockFormat<MeasuredFile> block) {
+        ValueFormat<MeasuredFile> braces = block.inBraces();
+        return new ValueFormat<>(
                 "rtt.csv",
                 tree -> tree.isMap() ? braces.read().apply(tree) : new MeasuredFile(tree.text(), null, null),
                 braces.write(),
-                () -> Form.anyOf("{'type': 'string'}", braces.schema()));
+                () -> ValueFormat.anyOf("{'type': 'string'}", braces.schema()));
     }
 
     private static String quantity(String units) {
@@ -146,15 +151,16 @@ final class Forms {
         return new Latency.Uniform(ends.get(0), ends.get(1));
     }
 
-    /** The key of a kind of distribution. */
-    private static <L extends Latency> Key<Latency, L> distribution(String name, Form<L> form, Class<L> kind) {
-        return Key.optional(name, form, null, it -> {
+    /** Returns the optional key for one kind of distribution. */
+    private static <L extends Latency> KeyFormat<Latency, L> distribution(
+            String name, ValueFormat<L> form, Class<L> kind) {
+        return KeyFormat.optional(name, form, null, it -> {
             Latency drawn = it instanceof Latency.Shifted shifted ? shifted.rest() : it;
             return kind.isInstance(drawn) ? kind.cast(drawn) : null;
         });
     }
 
-    private static Latency distribution(Block.Values values) {
+    private static Latency distribution(BlockFormat.Values values) {
         Latency first = null;
         for (int i = 0; i < DISTRIBUTIONS; i++) {
             Latency next = values.next();

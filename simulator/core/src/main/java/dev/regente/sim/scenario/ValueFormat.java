@@ -11,18 +11,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The form of a value in scenario files.
+ * Describes how one type of value is read from and written to a scenario file, and gives its JSON Schema. Formats are
+ * immutable, and are combined into larger ones by the methods of this class.
  *
- * @param example the value as YAML, for messages
- * @param write returns YAML on one line, or lines that each begin with a line break
- * @param schemaText what an editor accepts: JSON Schema, with ' for "; only asked for when an editor needs it
+ * @param example an example value in YAML, for error messages
+ * @param write returns YAML on one line, or several lines that each begin with a line break
+ * @param schemaText supplies the JSON Schema for editors, written with single quotes in place of double quotes;
+ *     evaluated only on demand
  */
-record Form<T>(
+record ValueFormat<T>(
         String example, Function<YamlTree, T> read, Function<? super T, String> write, Supplier<String> schemaText) {
-    /** The schemas that others refer to, by name. Filled while the classes with the forms are loaded. */
+    /**
+     * The named schemas that other schemas refer to. It is filled when the classes that declare formats are
+     * initialized.
+     */
     static final SortedMap<String, Supplier<String>> DEFINITIONS = new TreeMap<>();
 
-    Form(String example, Function<YamlTree, T> read, Function<? super T, String> write, String schema) {
+    ValueFormat(String example, Function<YamlTree, T> read, Function<? super T, String> write, String schema) {
         this(example, read, write, () -> schema);
     }
 
@@ -30,13 +35,18 @@ record Form<T>(
         return schemaText.get();
     }
 
-    /** A single value. */
-    static <T> Form<T> of(String example, Function<String, T> parse, Function<? super T, String> write, String schema) {
-        return new Form<>(example, tree -> tree.as(parse), write, schema);
+    /** Returns a format for a scalar value. */
+    static <T> ValueFormat<T> of(
+            String example, Function<String, T> parse, Function<? super T, String> write, String schema) {
+        return new ValueFormat<>(example, tree -> tree.as(parse), write, schema);
     }
 
-    /** A text of this pattern, or one of some words; for any other the problem, with the text for {}. */
-    static Form<String> text(String example, String pattern, String problem) {
+    /**
+     * Returns a format for a text that matches a regular expression. Other texts are rejected with the message
+     * {@code problem}, in which <code>{}</code> is replaced by the input. If the pattern is a list of words, the
+     * message also suggests the closest one.
+     */
+    static ValueFormat<String> text(String example, String pattern, String problem) {
         List<String> words = pattern.matches("[a-z|-]+") ? List.of(pattern.split("\\|")) : List.of();
         Function<String, String> parse = text -> {
             if (!text.matches(pattern)) {
@@ -50,8 +60,8 @@ record Form<T>(
         return of(example, parse, text -> text, schema);
     }
 
-    /** A whole number within these limits. */
-    static Form<Integer> number(String key, int least, int most) {
+    /** Returns a format for an integer within these limits; {@code key} names it in error messages. */
+    static ValueFormat<Integer> number(String key, int least, int most) {
         Function<String, Integer> parse = text -> {
             int number = Integer.parseInt(text);
             if (number < least || number > most) {
@@ -64,12 +74,16 @@ record Form<T>(
         return of("" + least, parse, Object::toString, schema);
     }
 
-    /** Keys that are values themselves, such as moments, each with a value. */
-    static <K, V, E> Form<List<E>> entries(
-            Form<K> key, Form<V> value, BiFunction<K, V, E> create, Function<E, K> keyOf, Function<E, V> valueOf) {
+    /** Returns a format for a map whose keys are data, such as times or node ids, and not fixed names. */
+    static <K, V, E> ValueFormat<List<E>> entries(
+            ValueFormat<K> key,
+            ValueFormat<V> value,
+            BiFunction<K, V, E> create,
+            Function<E, K> keyOf,
+            Function<E, V> valueOf) {
         Function<E, String> write =
                 each -> key.write.apply(keyOf.apply(each)) + ": " + value.write.apply(valueOf.apply(each));
-        return new Form<>(
+        return new ValueFormat<>(
                 "{ " + key.example + ": " + value.example + " }",
                 tree -> tree.keys().stream()
                         .map(each -> create.apply(key.read.apply(tree.key(each)), value.read.apply(tree.get(each))))
@@ -79,35 +93,38 @@ record Form<T>(
                         + value.schema() + "}");
     }
 
-    /** A list of such values on one line. */
-    Form<List<T>> list() {
-        return new Form<>(
+    /** Returns a format for a list of these values, written on one line. */
+    ValueFormat<List<T>> list() {
+        return new ValueFormat<>(
                 "[" + example + "]",
                 tree -> tree.items().stream().map(read).toList(),
                 all -> all.stream().map(write).collect(Collectors.joining(", ", "[", "]")),
                 () -> "{'type': 'array', 'items': " + schema() + "}");
     }
 
-    /** A list of such values with a line for each. */
-    Form<List<T>> lines() {
+    /** Returns a format for a list of these values, written with one item per line. */
+    ValueFormat<List<T>> lines() {
         return list().writtenAs(all -> all.isEmpty()
                 ? "[]"
                 : all.stream().map(each -> "\n- " + write.apply(each)).collect(Collectors.joining()));
     }
 
-    /** A list of such values; one alone needs no brackets. */
-    Form<List<T>> oneOrMore() {
-        Form<List<T>> list = list();
-        return new Form<>(
+    /** Returns a format for a list of these values that also accepts a single value without brackets. */
+    ValueFormat<List<T>> oneOrMore() {
+        ValueFormat<List<T>> list = list();
+        return new ValueFormat<>(
                 example,
                 tree -> tree.isList() ? list.read.apply(tree) : List.of(read.apply(tree)),
                 list.write,
                 () -> anyOf(schema(), list.schema()));
     }
 
-    /** This form, or a file with such values, which another form names. */
-    <F> Form<T> orFile(Form<F> named, BiFunction<DataFiles, F, T> content) {
-        return new Form<>(
+    /**
+     * Returns a format that accepts either a list in this format or a reference to a data file. {@code named} reads the
+     * reference, and {@code content} loads the file.
+     */
+    <F> ValueFormat<T> orFile(ValueFormat<F> named, BiFunction<DataFiles, F, T> content) {
+        return new ValueFormat<>(
                 example,
                 tree -> tree.isList()
                         ? read.apply(tree)
@@ -116,23 +133,26 @@ record Form<T>(
                 () -> anyOf(schema(), named.schema()));
     }
 
-    /** The same form for another type. */
-    <R> Form<R> as(Function<T, R> to, Function<? super R, ? extends T> from) {
-        return new Form<>(example, read.andThen(to), value -> write.apply(from.apply(value)), schemaText);
+    /** Returns a format with the same text, converted to and from another Java type. */
+    <R> ValueFormat<R> as(Function<T, R> to, Function<? super R, ? extends T> from) {
+        return new ValueFormat<>(example, read.andThen(to), value -> write.apply(from.apply(value)), schemaText);
     }
 
-    /** This form, or a word for one of the values. */
-    Form<T> or(String word, T value) {
+    /** Returns a format that also accepts {@code word} as a name for {@code value}. */
+    ValueFormat<T> or(String word, T value) {
         String words = word.equals("off") ? "'off', false" : "'" + word + "'"; // in YAML 1.1, off is false
-        return new Form<>(
+        return new ValueFormat<>(
                 example,
                 tree -> tree.is(word) ? value : read.apply(tree),
                 each -> Objects.equals(each, value) ? word : write.apply(each),
                 () -> anyOf("{'enum': [" + words + "]}", schema()));
     }
 
-    /** The same form, with this message about a single value that does not fit; it has the value for {}. */
-    Form<T> orSay(String problem) {
+    /**
+     * Returns a format that reports an invalid scalar with the message {@code problem}, in which <code>{}</code> is
+     * replaced by the input.
+     */
+    ValueFormat<T> withErrorMessage(String problem) {
         Function<YamlTree, T> other = tree -> {
             try {
                 return read.apply(tree);
@@ -140,21 +160,21 @@ record Form<T>(
                 throw tree.isMap() || tree.isList() ? e : tree.error(problem.replace("{}", tree.text()));
             }
         };
-        return new Form<>(example, other, write, schemaText);
+        return new ValueFormat<>(example, other, write, schemaText);
     }
 
-    /** The same form, written in another way. */
-    Form<T> writtenAs(Function<? super T, String> other) {
-        return new Form<>(example, read, other, schemaText);
+    /** Returns a format that reads like this one, but writes with another function. */
+    ValueFormat<T> writtenAs(Function<? super T, String> other) {
+        return new ValueFormat<>(example, read, other, schemaText);
     }
 
-    /** The same form, to whose schema others refer by this name. */
-    Form<T> named(String name) {
+    /** Registers this format's schema under a name, and returns a format whose schema refers to that name. */
+    ValueFormat<T> named(String name) {
         DEFINITIONS.put(name, schemaText);
-        return new Form<>(example, read, write, "{'$ref': '#/$defs/" + name + "'}");
+        return new ValueFormat<>(example, read, write, "{'$ref': '#/$defs/" + name + "'}");
     }
 
-    /** The schema of a value that fits one of these. */
+    /** Returns a schema that accepts whatever any of these schemas accepts. */
     static String anyOf(String... schemas) {
         List<String> different = Stream.of(schemas).distinct().toList();
         return different.size() == 1 ? schemas[0] : "{'anyOf': " + different + "}";

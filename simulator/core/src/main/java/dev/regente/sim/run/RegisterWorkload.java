@@ -15,19 +15,23 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The workload {@code register}: clients write to a register that all nodes share, through a node that believes it is
- * the leader. The node checks that it leads, works for a moment, and then writes; a pause in between delays the write,
- * a crash loses it. With fencing, the register compares the token of the write with the largest one seen and refuses a
- * smaller one. With an algorithm without tokens it accepts all writes.
+ * Simulates the workload {@code register}, which shows whether fencing stops writes from a deposed leader. Clients
+ * write to a shared register through a node that believes it is the leader. The node checks that it leads, works for a
+ * moment, and then writes; a pause in between delays the write, a crash loses it. With fencing, the register compares
+ * the token of the write with the largest one seen and refuses a smaller one. With an algorithm without tokens it
+ * accepts all writes.
  *
- * <p>A write is stale if the register has accepted one of a later lead before. Clients reach every node, whatever the
- * links between the nodes do; if several nodes lead, each client draws one of them.
+ * <p>A write is stale if the register has accepted a write from a leader that was elected later. Clients reach every
+ * node, whatever the links between the nodes do; if several nodes lead, each client draws one of them.
  */
-final class Register implements Checker {
+final class RegisterWorkload implements Checker {
     private static final long MICRO = 1_000;
     private static final long MILLI = 1_000_000;
 
-    /** A leader after the last event: until when it leads unless something happens, and whether it could write. */
+    /**
+     * A current leader: when its leadership ends unless another event changes it, and whether its writes would be
+     * accepted.
+     */
     private record Lead(long untilNanos, boolean writable) {}
 
     /** A write that a node has begun. */
@@ -49,7 +53,7 @@ final class Register implements Checker {
     private long lastUpdateNanos;
     private final List<Lead> leads = new ArrayList<>();
 
-    Register(Simulation simulation, LeaderView view, PropositionEvaluator propositions, Scenario scenario) {
+    RegisterWorkload(Simulation simulation, LeaderView view, PropositionEvaluator propositions, Scenario scenario) {
         this.simulation = simulation;
         this.view = view;
         this.propositions = propositions;
@@ -67,25 +71,29 @@ final class Register implements Checker {
 
     private void scheduleRequest(Choices.Stream draw, long mean) {
         simulation.at(simulation.now() + draw.between(1, 2 * mean), s -> {
-            asked += counted();
+            asked += countWeight();
             List<NodeId> leaders = view.leaders(s);
             if (!leaders.isEmpty()) {
                 NodeId node = leaders.get(draw.choose(leaders.size()));
                 int incarnation = s.incarnation(node);
                 long work = draw.between(100 * MICRO, MILLI);
-                after(draw.between(100 * MICRO, 2 * MILLI), node, incarnation, () -> check(node, incarnation, work));
+                scheduleOnNode(
+                        draw.between(100 * MICRO, 2 * MILLI),
+                        node,
+                        incarnation,
+                        () -> writeIfLeader(node, incarnation, work));
             }
             scheduleRequest(draw, mean);
         });
     }
 
-    /** What one request adds to the counts: nothing during the warm-up. */
-    private int counted() {
+    /** Returns what one request adds to a counter: 0 during the warm-up, and 1 afterwards. */
+    private int countWeight() {
         return simulation.now() < scenario.warmUpNanos() ? 0 : 1;
     }
 
     /** Schedules an action of this process. A pause delays it; the end of the process cancels it. */
-    private void after(long nanos, NodeId node, int incarnation, Runnable action) {
+    private void scheduleOnNode(long nanos, NodeId node, int incarnation, Runnable action) {
         simulation.at(simulation.now() + nanos, s -> runUnlessPaused(node, incarnation, action));
     }
 
@@ -101,10 +109,10 @@ final class Register implements Checker {
         }
     }
 
-    private void check(NodeId node, int incarnation, long work) {
+    private void writeIfLeader(NodeId node, int incarnation, long work) {
         if (view.leads(node, simulation)) {
             Write write = new Write(view.token(node), view.leadNumber(node));
-            after(work, node, incarnation, () -> write(write));
+            scheduleOnNode(work, node, incarnation, () -> write(write));
         }
     }
 
@@ -112,12 +120,12 @@ final class Register implements Checker {
         boolean stale = write.lead() < newestLead;
         boolean isAccepted = accepts(write.token());
         if (isAccepted) {
-            accepted += counted();
+            accepted += countWeight();
             largestToken = Math.max(largestToken, write.token());
             newestLead = Math.max(newestLead, write.lead());
-            staleAccepted += stale ? counted() : 0;
+            staleAccepted += stale ? countWeight() : 0;
         } else {
-            refused += counted();
+            refused += countWeight();
         }
         if (stale) {
             propositions.noteStaleWrite(isAccepted);
@@ -138,8 +146,8 @@ final class Register implements Checker {
     }
 
     /**
-     * Adds the time since the last event, or since the end of the warm-up, to the totals. Since that event, leads ended
-     * only by expired leases.
+     * Adds the time since the last event, or since the end of the warm-up, to the totals. Between events, leadership
+     * can end only because a lease expires.
      */
     private void updateTotals(World world) {
         long now = world.now();
@@ -170,7 +178,7 @@ final class Register implements Checker {
         return !scenario.workload().fencing() || token == 0 || token >= largestToken;
     }
 
-    /** The figures for the report. */
+    /** Returns the figures for the report. */
     Map<String, Object> report(World world) {
         updateTotals(world);
         Map<String, Object> report = new TreeMap<>();

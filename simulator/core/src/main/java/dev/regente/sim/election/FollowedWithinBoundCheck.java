@@ -10,19 +10,19 @@ import dev.regente.sim.core.Occurrence;
 import dev.regente.sim.core.World;
 
 /**
- * Checks {@code followed-within-bound} (R12): when a lead has lasted for the bound without disturbances, every node
- * with working links to the leader in both directions follows it in its term, also if it had promised a higher term
- * before.
+ * Checks the property {@code followed-within-bound} (rule R12): once a node has been the leader for the time bound
+ * without disturbances, every node with a working two-way link to it follows it in its term. This includes nodes that
+ * had voted in a higher term before.
  */
-final class FollowedWithinBound implements Checker {
-    private final Disturbances disturbances;
+final class FollowedWithinBoundCheck implements Checker {
+    private final DisturbanceTracker disturbances;
     private final long boundNanos;
     private NodeId leader;
     private long token;
     private long sinceNanos;
     private boolean reported;
 
-    FollowedWithinBound(Disturbances disturbances, long boundNanos) {
+    FollowedWithinBoundCheck(DisturbanceTracker disturbances, long boundNanos) {
         this.disturbances = disturbances;
         this.boundNanos = boundNanos;
     }
@@ -52,7 +52,7 @@ final class FollowedWithinBound implements Checker {
     private boolean follows(NodeId node, World world) {
         ElectionKernel kernel = world.kernel(node, ElectionProgram.PART, ElectionKernel.class);
         TermRecord record = kernel.record();
-        // a candidate of a higher term has itself as leader in its record after a restart, but followed nobody
+        // After a restart, a former candidate's record names the node itself as leader, but it followed nobody.
         boolean wasCandidate = kernel.acknowledgedTerm() == record.ackedTerm() && node.equals(record.ackedLeader());
         return kernel.acknowledgedTerm() >= token && !wasCandidate;
     }

@@ -1,0 +1,127 @@
+package dev.regente.sim.scenario;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Describes a YAML map in a scenario file, such as {@code cluster}, and converts between that map and a Java object.
+ *
+ * @param what the name of the block in error messages
+ * @param create builds the object from the values of the keys, in the order of {@code keys}
+ */
+record BlockFormat<B>(String what, Function<Values, B> create, List<KeyFormat<? super B, ?>> keys) {
+
+    /** The values of the keys, in their order. */
+    record Values(Iterator<Object> values) {
+        /** Returns the next value; its type is that of its key. */
+        @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})
+        <T> T next() {
+            return (T) values.next();
+        }
+    }
+
+    /** A factory function with three arguments. */
+    interface Factory3<A, B, C, R> {
+        R of(A a, B b, C c);
+    }
+
+    /** A factory function with four arguments. */
+    interface Factory4<A, B, C, D, R> {
+        R of(A a, B b, C c, D d);
+    }
+
+    static <R, A, B> BlockFormat<R> of(
+            String what, BiFunction<A, B, ? extends R> create, KeyFormat<? super R, A> a, KeyFormat<? super R, B> b) {
+        return new BlockFormat<>(what, v -> create.apply(v.next(), v.next()), List.of(a, b));
+    }
+
+    static <R, A, B, C> BlockFormat<R> of(
+            String what,
+            Factory3<A, B, C, ? extends R> create,
+            KeyFormat<? super R, A> a,
+            KeyFormat<? super R, B> b,
+            KeyFormat<? super R, C> c) {
+        return new BlockFormat<>(what, v -> create.of(v.next(), v.next(), v.next()), List.of(a, b, c));
+    }
+
+    static <R, A, B, C, D> BlockFormat<R> of(
+            String what,
+            Factory4<A, B, C, D, ? extends R> create,
+            KeyFormat<? super R, A> a,
+            KeyFormat<? super R, B> b,
+            KeyFormat<? super R, C> c,
+            KeyFormat<? super R, D> d) {
+        return new BlockFormat<>(what, v -> create.of(v.next(), v.next(), v.next(), v.next()), List.of(a, b, c, d));
+    }
+
+    /** Returns the names of the keys. */
+    List<String> names() {
+        return keys.stream().map(KeyFormat::name).toList();
+    }
+
+    /** Reads the block, and rejects unknown keys. */
+    B read(YamlTree tree) {
+        tree.allowOnly(names());
+        List<Object> values = new ArrayList<>();
+        keys.forEach(key -> values.add(key.read(tree, what)));
+        return tree.withPosition(() -> create.apply(new Values(values.iterator())));
+    }
+
+    /**
+     * Returns a copy of {@code value} with some keys changed. The arguments alternate between a key's name and its new
+     * value.
+     */
+    B with(B value, Object... keysAndValues) {
+        Map<Object, Object> others = new HashMap<>(); // never iterated: its order is undefined
+        for (int i = 0; i < keysAndValues.length; i += 2) {
+            others.put(keysAndValues[i], keysAndValues[i + 1]);
+        }
+        List<Object> values = new ArrayList<>();
+        keys.forEach(key -> values.add(
+                others.containsKey(key.name())
+                        ? others.get(key.name())
+                        : key.get().apply(value)));
+        return create.apply(new Values(values.iterator()));
+    }
+
+    /** Writes all keys with their values, except the keys named in {@code except}. */
+    String write(B value, String separator, String... except) {
+        return keys.stream()
+                .filter(key -> !List.of(except).contains(key.name()))
+                .map(key -> key.write(value))
+                .filter(text -> !text.isEmpty())
+                .collect(Collectors.joining(separator));
+    }
+
+    /** Returns a format that writes the block on one line, in braces. */
+    ValueFormat<B> inBraces() {
+        String example = "{ " + keys.get(0).name() + ": " + keys.get(0).form().example() + " }";
+        return new ValueFormat<>(example, this::read, value -> "{ " + write(value, ", ") + " }", () -> schema(keys));
+    }
+
+    /** Returns a format that writes each key on its own line. */
+    ValueFormat<B> inLines() {
+        return inBraces().writtenAs(value -> {
+            String text = write(value, "\n");
+            return text.isEmpty() ? "{}" : "\n" + text;
+        });
+    }
+
+    /** Returns the JSON Schema of a block with these keys. A key that is listed twice accepts either format. */
+    static String schema(List<? extends KeyFormat<?, ?>> keys) {
+        SortedMap<String, String> schemas = new TreeMap<>();
+        keys.forEach(key -> schemas.merge(key.name(), key.schema(), ValueFormat::anyOf));
+        return schemas.entrySet().stream()
+                .map(key -> "'" + key.getKey() + "': " + key.getValue())
+                .collect(Collectors.joining(
+                        ", ", "{'type': 'object', 'properties': {", "}, 'additionalProperties': false}"));
+    }
+}

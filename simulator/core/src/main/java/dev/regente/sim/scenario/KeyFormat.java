@@ -1,0 +1,84 @@
+package dev.regente.sim.scenario;
+
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Describes one key in a {@link BlockFormat} of a scenario file: its name, the format of its value, and its default.
+ *
+ * @param get extracts the key's value from the block's Java object
+ * @param defaultValue the value if the key is absent; null if there is none
+ * @param presence whether the key is required, and when it is written
+ */
+record KeyFormat<B, T>(
+        String name, ValueFormat<T> form, Function<? super B, ? extends T> get, T defaultValue, Presence presence) {
+    private enum Presence {
+        /** Always written, so that old scenarios stay the same if the default changes. */
+        ALWAYS_WRITTEN,
+        /**
+         * Omitted when it has its default value. Keys added in later releases must be optional, so that older scenarios
+         * keep their digest.
+         */
+        OPTIONAL,
+        REQUIRED
+    }
+
+    /** Returns a key that is always written, and whose default is taken from a default instance of the block. */
+    static <B, T> KeyFormat<B, T> of(
+            String name, ValueFormat<T> form, B defaultValue, Function<? super B, ? extends T> get) {
+        return written(name, form, get.apply(defaultValue), get);
+    }
+
+    /** Returns a key that is always written. */
+    static <B, T> KeyFormat<B, T> written(
+            String name, ValueFormat<T> form, T defaultValue, Function<? super B, ? extends T> get) {
+        return new KeyFormat<>(name, form, get, defaultValue, Presence.ALWAYS_WRITTEN);
+    }
+
+    /** Returns a key that is left out if it has its default. */
+    static <B, T> KeyFormat<B, T> optional(
+            String name, ValueFormat<T> form, T defaultValue, Function<? super B, ? extends T> get) {
+        return new KeyFormat<>(name, form, get, defaultValue, Presence.OPTIONAL);
+    }
+
+    /** Returns a key without a default. */
+    static <B, T> KeyFormat<B, T> required(String name, ValueFormat<T> form, Function<? super B, ? extends T> get) {
+        return new KeyFormat<>(name, form, get, null, Presence.REQUIRED);
+    }
+
+    /** Returns the same key for an enclosing object; {@code part} extracts this key's object from it. */
+    <A> KeyFormat<A, T> in(Function<A, B> part) {
+        return new KeyFormat<>(name, form, part.andThen(get), defaultValue, presence);
+    }
+
+    /** Reads the value from a block. */
+    T read(YamlTree block, String what) {
+        YamlTree value = block.get(name);
+        if (value == null && presence == Presence.REQUIRED) {
+            throw block.error("this " + what + " needs \"" + name + "\", like " + name + ": " + form.example());
+        }
+        return value == null
+                ? defaultValue
+                : value.withPosition(() -> form.read().apply(value));
+    }
+
+    /** Writes the key with its value; returns an empty text if it is left out. */
+    String write(B block) {
+        T value = get.apply(block);
+        if (presence == Presence.OPTIONAL && Objects.equals(value, defaultValue)) {
+            return "";
+        }
+        String text = form.write().apply(value);
+        return name + ":" + (text.startsWith("\n") ? text.replace("\n", "\n  ") : " " + text);
+    }
+
+    /** Returns the schema of the value, with its default unless that is a block. */
+    String schema() {
+        String text = presence == Presence.ALWAYS_WRITTEN ? form.write().apply(defaultValue) : "{";
+        if (text.startsWith("{") || text.startsWith("\n")) {
+            return form.schema();
+        }
+        String json = text.matches("[0-9]+|true|false|\\[]") ? text : "'" + text + "'";
+        return "{'default': " + json + ", " + form.schema().substring(1);
+    }
+}
