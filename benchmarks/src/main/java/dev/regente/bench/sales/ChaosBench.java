@@ -14,12 +14,12 @@ import picocli.CommandLine.Option;
 @Command(
         name = "chaos",
         header = "Checks that no sale is lost or doubled under faults.",
-        description = "Injects faults into sales servers, while clients write and read, and checks what they saw:"
-                + " linearizable, nothing lost, nothing doubled. Servers are killed, paused, cut off and kept busy, get old"
-                + " copies of their disks or lose them, get full heaps and, if Debian's package faketime is installed, clocks that are a day"
-                + " ahead.",
+        description = "Injects faults into sales servers while clients write and read, then checks that the"
+                + " history is linearizable and that no sale was lost or doubled. The faults are kills,"
+                + " pauses, network partitions, slow clients, lost or restored disks, full heaps and, if"
+                + " Debian's package faketime is installed, clocks that are a day ahead.",
         sortOptions = false,
-        footer = {"", "Exit codes: 0 all held, 1 something did not, 2 the command line is wrong."})
+        footer = {"", "Exit codes: 0 all checks passed, 1 a check failed, 2 invalid command line."})
 public final class ChaosBench extends Measurement {
     @Option(
             names = "--nodes",
@@ -40,8 +40,9 @@ public final class ChaosBench extends Measurement {
     @Option(
             names = "--postgres",
             description = {
-                "Let all nodes share a PostgreSQL, which then refuses connections, has a full disk or is read-only",
-                "for a while. Its programs must be on the PATH; they do not run as root."
+                "Use one shared PostgreSQL database, and also inject faults into it: refused"
+                        + " connections, a full disk and read-only mode.",
+                "The PostgreSQL programs must be on the PATH, and cannot run as root."
             })
     private boolean postgres;
 
@@ -49,29 +50,30 @@ public final class ChaosBench extends Measurement {
             names = "--replace",
             description = {
                 "Replace every machine once while the cluster runs: three nodes grow to five and shrink to three.",
-                "After each change a node loses its disk, or gets it back as it was before.",
-                "The links between the nodes have no faults then."
+                "After each change, one node loses its disk or has it restored from an older copy.",
+                "No network faults are injected between the nodes in this mode."
             })
     private boolean replaces;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Also write what the clients saw to this file, which Knossos and Porcupine can check;"
-                    + " for one number of --nodes.")
+            description = "Write the clients' history to this file, for Knossos or Porcupine. Requires a single"
+                    + " value of --nodes.")
     private Path historyFile;
 
     @Override
     protected boolean measure(Report report) throws IOException, InterruptedException {
         sizes.forEach(size -> between("--nodes", size, 3, 9));
         if (replaces && (!sizes.equals(List.of(3)) || postgres)) {
-            throw new IllegalArgumentException("--replace is for --nodes 3, each with its own database");
+            throw new IllegalArgumentException("--replace requires --nodes 3, and cannot be combined with --postgres");
         }
         between("--minutes", minutes, 0.01, 10_000);
         between("--clients", clients, 1, 64);
         if (historyFile != null) {
             if (sizes.size() > 1) {
-                throw new IllegalArgumentException("--history is for one run, and --nodes " + sizes + " are several");
+                throw new IllegalArgumentException(
+                        "--history records a single run, but --nodes " + sizes + " asks for several");
             }
             Files.write(historyFile, new byte[0]); // fails now rather than after the run
         }

@@ -99,7 +99,7 @@ enum ChaosFault {
         try {
             action.on(cluster, node, random);
         } catch (SQLException e) {
-            throw new IOException("the database: " + e.getMessage(), e);
+            throw new IOException("cannot inject the fault into the database: " + e.getMessage(), e);
         }
     }
 }

@@ -71,7 +71,7 @@ final class ChaosRun {
         ChaosClient checker = new ChaosClient(cluster, tokens, history, 0, 0, stop);
         all.add(checker);
         initialCount = checker.countUntilAnswered()
-                .orElseThrow(() -> new IOException("no node answered how many sales are recorded"));
+                .orElseThrow(() -> new IOException("no node answered the initial request for the number of sales"));
         List<Thread> threads = new ArrayList<>();
         for (int i = 0; i < clients; i++) {
             ChaosClient client = new ChaosClient(cluster, tokens, history, initialCount, i, stop);
@@ -104,9 +104,10 @@ final class ChaosRun {
     private void awaitReady() throws IOException, InterruptedException {
         ProcessCluster nodes = cluster.servers().processes();
         boolean ready = cluster.awaitReady(id -> problems.add(
-                "node " + id + " ended by itself: " + nodes.lastLines(id).replaceAll("\\s+", " ")));
+                "node " + id + " exited unexpectedly: " + nodes.lastLines(id).replaceAll("\\s+", " ")));
         if (!ready) {
-            throw new IOException("the nodes do not get ready again: " + nodes.lastLines(1));
+            throw new IOException("the nodes did not become ready again within five minutes; last output of node 1: "
+                    + nodes.lastLines(1));
         }
     }
 
@@ -213,7 +214,7 @@ final class ChaosRun {
     private void checkHistory(ChaosClient checker, String manager) throws InterruptedException {
         for (String sale : history.sales()) {
             if (!checker.readUntilAnswered(sale)) {
-                problems.add(sale + ": nobody says at the end whether it stands");
+                problems.add(sale + ": no node answered the final read of this sale");
             }
         }
         problems.addAll(history.judge().faults());
@@ -229,7 +230,7 @@ final class ChaosRun {
                 Pause.millis(100); // the node may still be catching up
                 counted = ChaosClient.countOnNode(cluster.servers().port(id), manager, "");
             }
-            compare("the copy of node " + id + " has ", counted, expected);
+            compare("the database of node " + id + " has ", counted, expected);
         }
     }
 
@@ -248,7 +249,7 @@ final class ChaosRun {
         if (counted.isEmpty()) {
             problems.add(who + "nothing");
         } else if (counted.getAsLong() != expected) {
-            problems.add(who + counted.getAsLong() + " sales, and " + expected + " stand");
+            problems.add(who + counted.getAsLong() + " sales, but expected " + expected);
         }
     }
 
@@ -266,7 +267,7 @@ final class ChaosRun {
                 calls.size() + all.stream().mapToLong(ChaosClient::notDone).sum(),
                 calls.stream().filter(call -> call.answer() == Answer.NONE).count(),
                 initialCount + history.recorded(),
-                problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "NOT ALL HELD"));
+                problems.isEmpty() ? "linearizable, nothing lost, nothing doubled" : "FAILED"));
         problems.stream().limit(MAX_PROBLEMS_SHOWN).forEach(problem -> report.line("- " + problem));
         report.columns("fault | times | to the coordinator | gap then, median ms | longest ms");
         injected.stream()

@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "crowd",
         header = "Measures a coordinator with slow, idle and busy clients.",
-        description = "Health checks and sales while slow, idle and busy clients hold on to the coordinator.",
+        description = "Measures the latency of health checks and sales while slow, idle and busy clients are"
+                + " connected to the coordinator.",
         sortOptions = false)
 public final class CrowdBench extends Measurement {
     private static final long PACE_NANOS = 20_000_000;
@@ -32,7 +33,10 @@ public final class CrowdBench extends Measurement {
     private static final Kind IDLE = Kind.idle(1000);
     private static final int BUSY = 200;
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Seconds that each kind of client stays (20).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "20",
+            description = "How long to measure with each kind of client, in seconds (20).")
     private int seconds;
 
     @Option(names = "--heap", defaultValue = "256m", description = "-Xmx of each server (256m).")
@@ -62,7 +66,10 @@ public final class CrowdBench extends Measurement {
                 int status = connection.announce("/api/sales", 10_000_000_000L).status();
                 double millis = (System.nanoTime() - before) / 1e6;
                 report.line(String.format(
-                        Locale.ROOT, "%nA request that announces 10 GB is answered %d after %.0f ms.", status, millis));
+                        Locale.ROOT,
+                        "%nA request that announces a body of 10 GB gets status %d after %.0f ms.",
+                        status,
+                        millis));
                 return status == 413;
             }
         }
@@ -139,7 +146,7 @@ public final class CrowdBench extends Measurement {
         try (HttpConnection connection = new HttpConnection(port)) {
             int status = connection.get("/health/live", null).status();
             if (status != 200) {
-                throw new IOException("a health check was answered " + status);
+                throw new IOException("a health check returned status " + status);
             }
         }
     }

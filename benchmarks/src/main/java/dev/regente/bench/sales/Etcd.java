@@ -30,7 +30,7 @@ final class Etcd implements AutoCloseable {
         while (!serves()) {
             if (System.nanoTime() > end) {
                 close();
-                throw new IOException("etcd does not serve: " + processes.lastLines(1));
+                throw new IOException("etcd did not accept writes within 20 s: " + processes.lastLines(1));
             }
             Pause.millis(200);
         }

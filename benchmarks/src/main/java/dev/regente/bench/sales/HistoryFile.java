@@ -63,7 +63,8 @@ final class HistoryFile {
                     case ABSENT -> "0";
                     case SUM -> Long.toString(call.count());
                     case VOIDED, OTHER_CONTENT ->
-                        throw new IllegalArgumentException("no request of this measurement has the answer " + call);
+                        throw new IllegalArgumentException(
+                                "the history file has no format for this request's answer: " + call);
                 };
         boolean answered = call.answer() != Answer.NONE;
         add(call, false, process, "invoke", function, function.equals("cas") ? value : "nil");

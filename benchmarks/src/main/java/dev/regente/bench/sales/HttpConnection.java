@@ -64,7 +64,7 @@ final class HttpConnection implements AutoCloseable {
         socket.getOutputStream().write((head + body).getBytes(StandardCharsets.US_ASCII));
         String status = readLine();
         if (!status.startsWith("HTTP/1.1 ") || status.length() < 12) {
-            throw new IOException("no answer in HTTP/1.1");
+            throw new IOException("the response is not HTTP/1.1");
         }
         String size = "0";
         String location = "";
@@ -103,7 +103,7 @@ final class HttpConnection implements AutoCloseable {
         System.arraycopy(buffer, position, bytes, 0, buffered);
         position += buffered;
         if (in.readNBytes(bytes, buffered, length - buffered) < length - buffered) {
-            throw new IOException("the connection ended within an answer");
+            throw new IOException("the connection closed in the middle of a response");
         }
         return bytes;
     }
@@ -112,7 +112,7 @@ final class HttpConnection implements AutoCloseable {
         StringBuilder text = new StringBuilder(64);
         for (int c = readByte(); c != '\n'; c = readByte()) {
             if (c < 0 || text.length() == MAX_LINE_LENGTH) {
-                throw new IOException("the connection ended within a line, or the line has no end");
+                throw new IOException("the connection closed in the middle of a header line, or the line is too long");
             }
             if (c != '\r') {
                 text.append((char) c);

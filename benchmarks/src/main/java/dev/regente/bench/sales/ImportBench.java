@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "import",
         header = "Measures the time and memory of an import.",
-        description = "Measures the processor time and memory of sales import, beside FastCSV reading the same file.",
+        description = "Measures the CPU time and memory of sales import, compared with FastCSV reading the same file.",
         sortOptions = false)
 public final class ImportBench extends Measurement {
     private static final String MAIN = "dev.regente.cli.Main";

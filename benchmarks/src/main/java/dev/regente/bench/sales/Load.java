@@ -77,7 +77,7 @@ final class Load {
             throw failure.get();
         }
         if (all.size() == 0) {
-            throw new IOException("no operation was answered in time");
+            throw new IOException("no operation completed during the measurement; measure for longer");
         }
         return new Result(all.size() / seconds, all);
     }

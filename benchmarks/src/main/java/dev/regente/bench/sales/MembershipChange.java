@@ -57,7 +57,7 @@ record MembershipChange(boolean joins, int node) {
         try {
             change.get(TIMEOUT_MINUTES, TimeUnit.MINUTES);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException(this + " is not done: " + e, e);
+            throw new IOException(this + " did not complete: " + e, e);
         }
         cluster.completeChange(this);
     }

@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sales",
         header = "Measures replicated sales per second.",
-        description = "Durable replicated sales per second, beside etcd (if it is on the PATH) and fsync alone.",
+        description = "Measures durable replicated sales per second, compared with etcd (if it is on the PATH) and"
+                + " with fsync alone.",
         sortOptions = false)
 public final class SalesBench extends Measurement {
     private static final Pattern LAG = Pattern.compile("\"lag\":([0-9]+)");
@@ -30,19 +31,31 @@ public final class SalesBench extends Measurement {
             description = "Number of clients; several to compare (1,16,64).")
     private List<Integer> clients;
 
-    @Option(names = "--rounds", defaultValue = "5", description = "How often sales and etcd take turns (5).")
+    @Option(
+            names = "--rounds",
+            defaultValue = "5",
+            description = "Number of rounds, each of which measures sales and then etcd (5).")
     private int rounds;
 
-    @Option(names = "--seconds", defaultValue = "4", description = "Seconds that each is measured in a turn (4).")
+    @Option(
+            names = "--seconds",
+            defaultValue = "4",
+            description = "How long each system is measured per round, in seconds (4).")
     private double seconds;
 
-    @Option(names = "--warm", defaultValue = "1", description = "Seconds of each turn that do not count (1).")
+    @Option(
+            names = "--warm",
+            defaultValue = "1",
+            description = "Warm-up before each measurement in a round, in seconds (1).")
     private double warm;
 
     @Option(names = "--warm-up", defaultValue = "60", description = "Seconds of load before anything is measured (60).")
     private double warmUp;
 
-    @Option(names = "--import-seconds", defaultValue = "30", description = "For how long batches are imported (30).")
+    @Option(
+            names = "--import-seconds",
+            defaultValue = "30",
+            description = "How long to measure imports, in seconds (30).")
     private double importSeconds;
 
     @Option(names = "--batch", defaultValue = "500", description = "Sales in one batch, 1 to 1000 (500).")
@@ -57,10 +70,10 @@ public final class SalesBench extends Measurement {
     @Option(names = "--jvm", description = "One more option for the JVM of each server; may be repeated.")
     private List<String> jvm = List.of();
 
-    @Option(names = "--no-replica", description = "Leave the replicated log without HTTP out.")
+    @Option(names = "--no-replica", description = "Skip the measurement of the replicated log without HTTP.")
     private boolean noReplica;
 
-    @Option(names = "--no-etcd", description = "Leave etcd out, even if it is there.")
+    @Option(names = "--no-etcd", description = "Skip etcd, even if it is installed.")
     private boolean noEtcd;
 
     /** The results of one round: records per second with fsync alone, sales, and writes to etcd (null without etcd). */

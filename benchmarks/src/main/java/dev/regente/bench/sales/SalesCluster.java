@@ -116,7 +116,7 @@ public final class SalesCluster implements AutoCloseable {
                 .start();
         try {
             if (command.waitFor() != 0) {
-                throw new IOException("node replace has failed on node " + id + ": " + Files.readString(log));
+                throw new IOException("node replace failed on node " + id + ": " + Files.readString(log));
             }
         } finally {
             command.destroyForcibly();
@@ -166,7 +166,10 @@ public final class SalesCluster implements AutoCloseable {
                 return;
             } catch (IOException e) {
                 if (System.nanoTime() > end) {
-                    throw new IOException("the principal does not serve: " + processes.lastLines(principal()), e);
+                    throw new IOException(
+                            "the principal did not start serving within three minutes: "
+                                    + processes.lastLines(principal()),
+                            e);
                 }
                 Pause.millis(200);
             }
@@ -189,7 +192,7 @@ public final class SalesCluster implements AutoCloseable {
                     connection.post("/api/session", null, "{\"cpf\":\"" + cpf + "\",\"password\":\"demo\"}");
             Matcher token = TOKEN.matcher(answer.body());
             if (answer.status() != 200 || !token.find()) {
-                throw new IOException("no login: " + answer.status() + " " + answer.body());
+                throw new IOException("the login failed with status " + answer.status() + " " + answer.body());
             }
             return token.group(1);
         }

@@ -32,7 +32,8 @@ import picocli.CommandLine.Option;
 @picocli.CommandLine.Command(
         name = "volume",
         header = "Measures a node that holds many sales.",
-        description = "Fills one node's state with many sales, and measures opening, the managers' queries and a copy.",
+        description = "Fills one node's database with many sales, and measures opening it, the managers' queries"
+                + " and a snapshot.",
         sortOptions = false)
 public final class VolumeBench extends Measurement {
     private static final int BATCH = 1000;

@@ -54,13 +54,13 @@ class DemoIT {
         assertThat(out.toString())
                 .contains(
                         "failed: a node ended while the cluster started",
-                        "--safety classic has no tokens",
+                        "--safety classic is not supported",
                         "are kept in ");
         Path kept = Path.of(out.toString().strip().replaceAll("(?s).*are kept in ", ""));
         // the other nodes may be stopped before they write anything
         try (var logs = Files.list(kept)) {
             assertThat(logs.filter(file -> file.getFileName().toString().endsWith(".log")))
-                    .anySatisfy(log -> assertThat(log).content().contains("--safety classic has no tokens"));
+                    .anySatisfy(log -> assertThat(log).content().contains("--safety classic is not supported"));
         }
         try (var files = Files.walk(kept)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {

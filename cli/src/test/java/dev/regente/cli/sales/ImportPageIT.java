@@ -29,7 +29,7 @@ class ImportPageIT extends PagesFixture {
         browser.await("document.getElementById('import-file') !== null");
 
         browser.find("#import-file").sendKeys(file.toString());
-        browser.awaitText("#import .error", "Nenhuma coluna foi reconhecida como o valor");
+        browser.awaitText("#import .error", "A coluna do valor ou a da loja não foi reconhecida");
         choose("[aria-labelledby='import-heading-2']", "amount");
         browser.awaitText("#import .error", "Nenhuma coluna traz o vendedor");
         choose("#import-seller", "45678901234");
@@ -104,7 +104,7 @@ class ImportPageIT extends PagesFixture {
         browser.awaitText("#import .doubt", "Padaria Azul");
         choose("#import-store", "martins-1");
         press("[data-answer='store-name=Padaria Azul=martins-1']");
-        browser.awaitText("#import", "1 venda", "A coluna Frete não entra na conta");
+        browser.awaitText("#import", "1 venda", "A coluna Frete não entra no total");
 
         choose("#import-total", "muito");
         browser.awaitText("#import .error", "Escreva o total como");

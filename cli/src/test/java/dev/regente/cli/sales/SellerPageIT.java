@@ -207,9 +207,9 @@ class SellerPageIT extends PagesFixture {
                 + "performance.now = () => now() + late;"
                 + "window.fetch = () => { late += 5000; return Promise.reject(new TypeError('no network')) }");
         browser.open(cluster.address(1) + "/sell");
-        browser.awaitText("#own-sales", "A lista é desconhecida");
+        browser.awaitText("#own-sales", "Esta lista pode estar incompleta");
         browser.click("#language");
-        browser.awaitText("#own-sales", "The list is unknown");
+        browser.awaitText("#own-sales", "This list may be incomplete");
         assertThat(browser.text("#own-sales") + browser.text("#own-total")).doesNotContain("No sale", "0");
         takePictures("sell-unknown");
 

@@ -119,7 +119,7 @@ class ShopIT extends PagesFixture {
         shop.cutNetwork();
         setClock(atSale);
         shop.sell("11,00", note);
-        browser.awaitText("#clock", "O relógio deste aparelho saltou");
+        browser.awaitText("#clock", "O relógio deste aparelho mudou");
         setClock(atSending);
         browser.script("window.fetch = window.working");
         browser.awaitText("#last", "11,00: registrada.");

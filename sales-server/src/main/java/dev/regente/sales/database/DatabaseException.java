@@ -14,7 +14,7 @@ public final class DatabaseException extends RuntimeException {
     private static final int PRIMARY_CODE = 0xFF;
     private static final Set<Integer> DISK_CODES = Set.of(
             SQLiteErrorCode.SQLITE_FULL.code, SQLiteErrorCode.SQLITE_IOERR.code, SQLiteErrorCode.SQLITE_READONLY.code);
-    private static final String LOCKED = "another program holds sales.db: end its transaction";
+    private static final String LOCKED = "another program has locked sales.db; end its transaction";
 
     private final boolean retryable;
 
@@ -61,7 +61,7 @@ public final class DatabaseException extends RuntimeException {
      * Describes an unreadable database file. It gives no advice on repairing a node, because the file may be a backup.
      */
     static String unreadable(SQLException cause) {
-        return "it is damaged, or not the state of a sales server: " + firstLine(cause);
+        return "the file is damaged or is not a sales database: " + firstLine(cause);
     }
 
     /** Returns why a file could not be read or written. The message of many such exceptions is only the file's name. */
@@ -73,7 +73,7 @@ public final class DatabaseException extends RuntimeException {
             return "its directory does not exist";
         }
         if (e instanceof FileAlreadyExistsException) {
-            return "it exists already";
+            return "it already exists";
         }
         return e instanceof FileSystemException file && file.getReason() != null ? file.getReason() : e.toString();
     }
@@ -85,16 +85,17 @@ public final class DatabaseException extends RuntimeException {
     private static String advice(SQLException e) {
         int code = e.getErrorCode() & PRIMARY_CODE;
         if (code == SQLiteErrorCode.SQLITE_FULL.code) {
-            return "; make room on the disk and start the node again, nothing is lost";
+            return "; free up disk space and restart the node. No data is lost";
         }
         if (code == SQLiteErrorCode.SQLITE_CORRUPT.code || code == SQLiteErrorCode.SQLITE_NOTADB.code) {
-            return "; stop the node and move sales.db, sales.db-wal and sales.db-shm away: the log will fill a new one";
+            return "; stop the node and move sales.db, sales.db-wal and sales.db-shm away. The node will"
+                    + " rebuild them from the log";
         }
         if (code == SQLiteErrorCode.SQLITE_CANTOPEN.code
                 || code == SQLiteErrorCode.SQLITE_READONLY.code
                 || code == SQLiteErrorCode.SQLITE_PERM.code
                 || code == SQLiteErrorCode.SQLITE_IOERR.code) {
-            return "; see that this user may write there, and that the disk is well";
+            return "; check that this user may write there and that the disk works";
         }
         return "";
     }

@@ -50,20 +50,21 @@ final class PostgresErrors {
 
     private static String advice(Throwable failure) {
         if (isCertificateRejected(failure)) {
-            return "its certificate, or this node's, is not accepted: see sslmode, sslrootcert, sslcert and sslkey in the URL";
+            return "the database's certificate or this node's was rejected. Check sslmode, sslrootcert,"
+                    + " sslcert and sslkey in the URL";
         }
         if (isRejectedByPooler(failure)) {
-            return "that is the answer of a connection pooler such as PgBouncer: have it ignore this parameter"
-                    + " (ignore_startup_parameters), or leave it out of the URL";
+            return "a connection pooler such as PgBouncer rejected this parameter. Add it to the pooler's"
+                    + " ignore_startup_parameters, or remove it from the URL";
         }
         if (isRetryable(failure)) {
-            return "the node can be started again as soon as the database is well";
+            return "start the node again when the database is available";
         }
         return switch (sqlState(failure).map(state -> state.substring(0, 2)).orElse("")) {
-            case "28" -> "see that user and password are right, and that pg_hba.conf lets this machine in";
-            case "3D" -> "make that database, or write the name of the one that is there";
-            case "42" -> "the user needs the right to make tables in the schema of the URL";
-            default -> "see that host, database, user and password are right";
+            case "28" -> "check the user and password, and that pg_hba.conf allows this machine";
+            case "3D" -> "create that database, or correct its name in the URL";
+            case "42" -> "the user needs permission to create tables in the URL's schema";
+            default -> "check the host, database, user and password";
         };
     }
 

@@ -31,7 +31,8 @@ final class ReadConnectionPool {
             Thread.currentThread().interrupt();
         }
         if (reader == null) {
-            throw new DatabaseException("the database is busy");
+            throw new DatabaseException(
+                    "the database is busy: no read connection became free within " + WAIT_SECONDS + " s");
         }
         try {
             return work.apply(reader);

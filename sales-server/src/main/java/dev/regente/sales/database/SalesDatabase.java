@@ -168,7 +168,7 @@ public final class SalesDatabase implements SalesData {
             writer.commit();
         } catch (SQLException e) {
             rollBack(e);
-            throw new DatabaseException("the database refused a transaction", e);
+            throw new DatabaseException("cannot commit a database transaction", e);
         } catch (RuntimeException e) {
             rollBack(e);
             throw e;
@@ -189,7 +189,7 @@ public final class SalesDatabase implements SalesData {
         } catch (IllegalArgumentException e) {
             throw new DatabaseException(
                     "entry " + entry.index() + " cannot be read (" + e.getMessage()
-                            + "); if a newer program wrote it, run that program",
+                            + "); if a newer release wrote it, upgrade this node",
                     e);
         }
         state.storeLayout(CommandCodec.layout(command));
@@ -248,7 +248,7 @@ public final class SalesDatabase implements SalesData {
         } catch (NoSuchFileException e) {
             return index;
         } catch (IOException e) {
-            throw new DatabaseException("cannot make " + wal + " durable: " + e.getMessage(), e);
+            throw new DatabaseException("cannot sync " + wal + " to disk: " + e.getMessage(), e);
         }
         return index;
     }
@@ -290,8 +290,8 @@ public final class SalesDatabase implements SalesData {
             if (Files.exists(wal) && Files.size(wal) > 0) {
                 open();
                 throw new DatabaseException(
-                        "another program has sales.db open: close it there, so that the copy of another node's state can"
-                                + " take its place",
+                        "cannot install a snapshot from another node, because another program has"
+                                + " sales.db open; close it there",
                         true);
             }
             Files.deleteIfExists(wal);
@@ -301,11 +301,11 @@ public final class SalesDatabase implements SalesData {
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new DatabaseException("interrupted while taking over a state");
+            throw new DatabaseException("interrupted while installing a snapshot");
         } catch (SQLException e) {
-            throw new DatabaseException("cannot take over " + copy, e);
+            throw new DatabaseException("cannot install the snapshot " + copy, e);
         } catch (IOException e) {
-            throw new DatabaseException("cannot take over " + copy + ": " + e.getMessage(), e);
+            throw new DatabaseException("cannot install the snapshot " + copy + ": " + e.getMessage(), e);
         }
     }
 

@@ -337,7 +337,7 @@ public class SalesView {
                             month ? RunningTotals.byMonth(RunningTotals.NETWORK) : RunningTotals.NETWORK,
                             spans.from(),
                             spans.to())
-                    .orElseThrow(() -> new DatabaseException("the database gave no total"));
+                    .orElseThrow(() -> new DatabaseException("the query for a total returned no row"));
             count += part.count();
             cents += part.cents();
         }

@@ -51,12 +51,12 @@ final class SharedConnections {
      */
     static SharedConnections to(String url) throws SQLException {
         if (Driver.parseURL(url, null) == null) {
-            throw new SQLException("this is no URL like jdbc:postgresql://HOST/DATABASE?user=USER", "08004");
+            throw new SQLException("the URL is invalid; expected jdbc:postgresql://HOST/DATABASE?user=USER", "08004");
         }
         unencryptedHost(url)
                 .ifPresent(host -> LOG.warn(
-                        "sales and password hashes may travel to the database on {} without encryption: add"
-                                + " sslmode=verify-full to --store",
+                        "Sales and password hashes may be sent to the database on {} without"
+                                + " encryption. Add sslmode=verify-full to --store",
                         host));
         HikariConfig first = settings(url);
         first.getDataSourceProperties().setProperty("loginTimeout", Integer.toString(CONNECT_MILLIS / 1_000));

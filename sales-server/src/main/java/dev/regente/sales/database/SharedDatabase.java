@@ -50,7 +50,7 @@ public final class SharedDatabase implements SalesData {
         }
 
         private WriteFailed(StaleTokenException cause) {
-            super("a newer coordinator is at work", cause);
+            super("a newer coordinator has taken over", cause);
             this.surelyNotDone = true;
             this.newerToken = cause.highest();
         }
@@ -132,8 +132,9 @@ public final class SharedDatabase implements SalesData {
             int version = statements.meta("schema").map(Integer::parseInt).orElse(0);
             connection.commit();
             if (version != SCHEMA) {
-                throw new DatabaseException("the database of --store has schema " + version + ", this program knows "
-                        + SCHEMA + ": run the program that made it, or use another database");
+                throw new DatabaseException(
+                        "the database of --store has schema version " + version + ", but this release needs version "
+                                + SCHEMA + "; run the release that created it, or use another database");
             }
         }
     }
@@ -157,7 +158,8 @@ public final class SharedDatabase implements SalesData {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
             // Catch every exception, because the writer thread must survive. Its next attempt may succeed.
-            throw new WriteFailed("the database refused the coordinator: " + PostgresErrors.reason(e), true, e);
+            throw new WriteFailed(
+                    "cannot register the coordinator's token in the database: " + PostgresErrors.reason(e), true, e);
         }
     }
 
@@ -176,7 +178,7 @@ public final class SharedDatabase implements SalesData {
         } catch (StaleTokenException e) {
             throw new WriteFailed(e);
         } catch (SQLException | RuntimeException e) {
-            throw new WriteFailed("the database refused a transaction: " + PostgresErrors.reason(e), !decided[0], e);
+            throw new WriteFailed("the database transaction failed: " + PostgresErrors.reason(e), !decided[0], e);
         }
     }
 
@@ -185,7 +187,8 @@ public final class SharedDatabase implements SalesData {
         Statements statements = new Statements(connection);
         long index = Long.parseLong(statements
                 .first("SELECT value FROM meta WHERE name = 'applied' FOR UPDATE", row -> row.getString(1))
-                .orElseThrow(() -> new DatabaseException("the database has lost its applied index")));
+                .orElseThrow(() -> new DatabaseException(
+                        "the database is damaged: the row 'applied' is missing from the table meta")));
         SqlState state = new SqlState(statements);
         SalesMachine machine = new SalesMachine(state);
         List<Decision> decisions = new ArrayList<>();
@@ -214,11 +217,11 @@ public final class SharedDatabase implements SalesData {
             for (HikariDataSource pool : List.of(probePool, writePool, readPool)) {
                 pool.getHikariPoolMXBean().softEvictConnections();
             }
-            return Optional.of("the database of --store takes no writes: it is read-only, perhaps a standby");
+            return Optional.of("the database of --store is read-only; it may be a standby");
         } catch (SQLException | RuntimeException e) {
             return Optional.of("the database of --store does not answer: "
                     + (e.getCause() == null && e instanceof SQLTransientConnectionException
-                            ? "nothing came for " + SharedConnections.PROBE_SECONDS + " s"
+                            ? "no response within " + SharedConnections.PROBE_SECONDS + " s"
                             : PostgresErrors.reason(e)));
         }
     }
@@ -244,7 +247,7 @@ public final class SharedDatabase implements SalesData {
                 connection.setAutoCommit(true);
             }
         } catch (SQLException e) {
-            throw new DatabaseException("the shared database does not answer", e);
+            throw new DatabaseException("cannot read from the shared database", e);
         }
     }
 

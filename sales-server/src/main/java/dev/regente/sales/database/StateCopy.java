@@ -95,7 +95,7 @@ public final class StateCopy {
 
     /** Records the cluster membership in a backup. An empty text deletes the record. */
     public static void writeMembers(Path copy, String note) {
-        withCopy(copy, "note the members in", writing -> {
+        withCopy(copy, "record the cluster membership in", writing -> {
             writing.run("DELETE FROM meta WHERE name = 'members'");
             return note.isEmpty() ? 0 : writing.run("INSERT INTO meta (name, value) VALUES ('members', ?)", note);
         });
@@ -120,7 +120,7 @@ public final class StateCopy {
             connection.commit();
             return end;
         } catch (SQLException e) {
-            throw new DatabaseException("cannot take over " + copy, e);
+            throw new DatabaseException("cannot prepare this node's database from the copy " + copy, e);
         }
     }
 

@@ -55,13 +55,13 @@ final class StateFile {
     static void prepare(Path file, String node, Statements statements) {
         long version = statements.number("PRAGMA user_version");
         if (version > SCHEMA) {
-            throw new DatabaseException(
-                    file + " was written by a newer program (schema " + version + ", this one knows " + SCHEMA + ")");
+            throw new DatabaseException(file + " was written by a newer release (schema version " + version
+                    + "). Upgrade this node; it supports only version " + SCHEMA);
         }
         if (version > 0 && version < SCHEMA) {
-            throw new DatabaseException(file + " was written by an early build (schema " + version
-                    + "): stop the node, move sales.db, sales.db-wal and sales.db-shm away: the log will fill"
-                    + " a new one");
+            throw new DatabaseException(file + " was written by a pre-release build (schema version " + version
+                    + "). Stop the node and move sales.db, sales.db-wal and sales.db-shm away. The"
+                    + " node will rebuild them from the log");
         }
         if (version == 0) {
             statements.runFile("V" + SCHEMA + ".sql");

@@ -32,7 +32,7 @@ final class Statements implements AutoCloseable {
         try {
             return bind(sql, values).executeUpdate();
         } catch (SQLException e) {
-            throw new DatabaseException("the database refused a write", e);
+            throw new DatabaseException("a database write failed", e);
         }
     }
 
@@ -59,7 +59,7 @@ final class Statements implements AutoCloseable {
             }
             return found;
         } catch (SQLException e) {
-            throw new DatabaseException("the database refused a query", e);
+            throw new DatabaseException("a database query failed", e);
         }
     }
 
@@ -80,7 +80,8 @@ final class Statements implements AutoCloseable {
     long applied() {
         return meta("applied")
                 .map(Long::parseLong)
-                .orElseThrow(() -> new DatabaseException("the database has lost its applied index"));
+                .orElseThrow(() -> new DatabaseException(
+                        "the database is damaged: the row 'applied' is missing from the table meta"));
     }
 
     /** Returns a value from the table {@code meta}. */
@@ -106,7 +107,7 @@ final class Statements implements AutoCloseable {
         try {
             connection.close();
         } catch (SQLException e) {
-            throw new DatabaseException("the database did not close", e);
+            throw new DatabaseException("cannot close the database", e);
         }
     }
 }

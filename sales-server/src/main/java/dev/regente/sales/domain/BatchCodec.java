@@ -62,7 +62,7 @@ final class BatchCodec {
         for (Value value : rec.seq("sales")) {
             List<Value> fields = ((Value.Seq) value).items();
             if (fields.size() != 6 && fields.size() != 8 && fields.size() != 9) {
-                throw new IllegalArgumentException("a sale of " + fields.size() + " fields");
+                throw new IllegalArgumentException("expected 6, 8 or 9 fields in a sale, but found " + fields.size());
             }
             sales.add(new Sale(
                     text(fields.get(0)),
@@ -91,7 +91,8 @@ final class BatchCodec {
     private static <T> T get(List<T> list, Value index) {
         long number = number(index);
         if (number < 0 || number >= list.size()) {
-            throw new IllegalArgumentException("no place " + number);
+            throw new IllegalArgumentException(
+                    "a sale refers to a seller or store that is not in the batch, at index " + number);
         }
         return list.get((int) number);
     }

@@ -37,12 +37,14 @@ public record Cents(long value) {
             throw new InvalidInput("amount", "the amount must be more than zero, not negative");
         }
         if (!WRITTEN.matcher(trimmed).matches()) {
-            throw new InvalidInput("amount", "the amount is written with digits only, such as 199.90 or 199,90");
+            throw new InvalidInput("amount", "write the amount with digits only, such as 199.90 or 199,90");
         }
         String[] parts = SEPARATOR.split(trimmed, -1);
         String last = parts[parts.length - 1];
         if (parts.length > 2) {
-            throw new InvalidInput("amount", "the amount has two separators: write 1999.90, without thousands marks");
+            throw new InvalidInput(
+                    "amount",
+                    "the amount has more than one separator: write it like 1999.90, without thousands separators");
         }
         if (parts[0].isEmpty() || last.isEmpty()) {
             throw new InvalidInput("amount", "the amount needs digits on both sides of the separator, such as 0.50");

@@ -53,14 +53,15 @@ public final class CommandCodec {
     public static Command decode(Value.Bytes bytes) {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Rec rec)) {
-                throw new IllegalArgumentException("not a record");
+                throw new IllegalArgumentException("expected a record");
             }
             if (rec.num("v") < VERSION || rec.num("v") > NEWEST) {
-                throw new IllegalArgumentException("layout " + rec.num("v") + ", but this program reads " + NEWEST);
+                throw new IllegalArgumentException("the entry has format version " + rec.num("v")
+                        + ", but this release reads only versions 1 to " + NEWEST);
             }
             return fromRecord(rec);
         } catch (ClassCastException | java.time.DateTimeException | ArithmeticException e) {
-            throw new IllegalArgumentException("a field of the wrong kind: " + e.getMessage(), e);
+            throw new IllegalArgumentException("a field has the wrong type: " + e.getMessage(), e);
         }
     }
 
@@ -168,7 +169,7 @@ public final class CommandCodec {
                         list(rec.seq("chains"), CommandCodec::chain),
                         list(rec.seq("stores"), CommandCodec::store),
                         list(rec.seq("sales"), CommandCodec::sale));
-            default -> throw new IllegalArgumentException("no command is called " + rec.name());
+            default -> throw new IllegalArgumentException("unknown command " + rec.name());
         };
     }
 

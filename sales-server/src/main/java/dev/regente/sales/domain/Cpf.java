@@ -12,7 +12,7 @@ public record Cpf(String digits) implements Comparable<Cpf> {
     /** Throws unless the text is eleven digits. */
     public Cpf {
         if (digits.length() != LENGTH || !digits.chars().allMatch(c -> c >= '0' && c <= '9')) {
-            throw new InvalidInput("cpf", "a CPF is exactly 11 digits");
+            throw new InvalidInput("cpf", "a CPF must have exactly 11 digits");
         }
     }
 

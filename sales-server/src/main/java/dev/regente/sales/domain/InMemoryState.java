@@ -81,7 +81,7 @@ public final class InMemoryState implements SalesState {
     @Override
     public void add(Sale sale) {
         if (sales.putIfAbsent(sale.id(), sale) != null) {
-            throw new IllegalStateException("sale " + sale.id() + " is there already");
+            throw new IllegalStateException("sale " + sale.id() + " already exists");
         }
     }
 
@@ -132,7 +132,7 @@ public final class InMemoryState implements SalesState {
     @Override
     public void add(Batch batch) {
         if (batches.putIfAbsent(batch.id(), batch) != null) {
-            throw new IllegalStateException("batch " + batch.id() + " is there already");
+            throw new IllegalStateException("batch " + batch.id() + " already exists");
         }
     }
 

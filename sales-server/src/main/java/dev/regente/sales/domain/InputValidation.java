@@ -52,7 +52,8 @@ public final class InputValidation {
         if (!ID.matcher(text).matches()) {
             throw new InvalidInput(
                     field,
-                    "an id is 1 to " + MAX_ID + " letters, digits, dots, hyphens or underscores, such as a UUID");
+                    "an id must consist of 1 to " + MAX_ID
+                            + " letters, digits, dots, hyphens or underscores, such as a UUID");
         }
         return text;
     }
@@ -61,7 +62,7 @@ public final class InputValidation {
     public static String cnpj(String text) {
         String plain = text.replaceAll("[\\s./-]", "").toUpperCase(Locale.ROOT);
         if (!plain.matches("[0-9A-Z]{12}[0-9]{2}")) {
-            throw new InvalidInput("cnpj", "a CNPJ is 14 letters or digits, of which the last two are digits");
+            throw new InvalidInput("cnpj", "a CNPJ must have 14 letters or digits, of which the last two are digits");
         }
         return plain;
     }
@@ -84,7 +85,8 @@ public final class InputValidation {
     public static int birthYear(long year, LocalDate today) {
         if (year < FIRST_DATE.getYear() || year > today.getYear()) {
             throw new InvalidInput(
-                    "birthYear", "the year of birth is between " + FIRST_DATE.getYear() + " and " + today.getYear());
+                    "birthYear",
+                    "the year of birth must be between " + FIRST_DATE.getYear() + " and " + today.getYear());
         }
         return (int) year;
     }

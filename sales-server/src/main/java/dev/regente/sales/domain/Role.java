@@ -21,6 +21,6 @@ public enum Role {
                 return role;
             }
         }
-        throw new InvalidInput("role", "the role is seller or manager");
+        throw new InvalidInput("role", "the role must be seller or manager");
     }
 }

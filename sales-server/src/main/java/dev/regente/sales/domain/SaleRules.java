@@ -48,8 +48,9 @@ record SaleRules(SalesState state) {
         return Optional.of(new Declined(
                 Reason.RETURN_TOO_LARGE,
                 own
-                        ? "of sale " + original + " at most " + Cents.format(Math.max(0, left)) + " can come back"
-                        : "that is more than can come back of sale " + original));
+                        ? "the return is too large: sale " + original + " has only " + Cents.format(Math.max(0, left))
+                                + " left to return"
+                        : "the return is larger than what is left of sale " + original));
     }
 
     /**
@@ -81,7 +82,7 @@ record SaleRules(SalesState state) {
 
     Decision voidSale(long index, Command.VoidSale command) {
         if (!state.isManager(command.by().by())) {
-            return new Declined(Reason.NOT_A_MANAGER, "only a manager voids a sale");
+            return new Declined(Reason.NOT_A_MANAGER, "only a manager may void a sale");
         }
         Optional<Sale> sale = state.sale(command.sale());
         if (sale.isEmpty()) {
@@ -96,7 +97,7 @@ record SaleRules(SalesState state) {
                     : new Declined(Reason.ALREADY_VOID, "sale " + command.sale() + " was already voided");
         }
         if (state.returned(command.sale()) > 0) {
-            return new Declined(Reason.HAS_RETURNS, "goods of this sale came back: void these returns first");
+            return new Declined(Reason.HAS_RETURNS, "this sale has returns; void those returns first");
         }
         Sale voided = sale.get().voidedBy(command.by());
         state.markVoid(voided);
@@ -116,7 +117,7 @@ record SaleRules(SalesState state) {
         }
         Optional<Role> role = role(command.by());
         if (role.isEmpty()) {
-            return new Declined(Reason.UNKNOWN_USER, "who sends the batch has no account");
+            return new Declined(Reason.UNKNOWN_USER, "the sender of the batch has no account");
         }
         Optional<Declined> closed = checkOpen(command.by());
         if (closed.isPresent()) {
@@ -136,7 +137,8 @@ record SaleRules(SalesState state) {
             if (existing.isPresent()) {
                 refusal = sameContent(existing.get(), sale) ? Optional.empty() : Optional.of(otherContent(sale));
             } else if (role.get() != Role.MANAGER && !sale.seller().equals(command.by())) {
-                refusal = Optional.of(new Declined(Reason.NOT_A_MANAGER, "only a manager records for other sellers"));
+                refusal = Optional.of(
+                        new Declined(Reason.NOT_A_MANAGER, "only a manager may record sales for other sellers"));
             } else {
                 refusal = checkSale(sale, command.today());
                 newById.put(sale.id(), sale);
@@ -180,7 +182,7 @@ record SaleRules(SalesState state) {
             return Optional.of(new Declined(Reason.UNKNOWN_USER, "the seller has no account"));
         }
         if (role.get() != Role.SELLER) {
-            return Optional.of(new Declined(Reason.NOT_A_SELLER, "only a seller records sales"));
+            return Optional.of(new Declined(Reason.NOT_A_SELLER, "only a seller may record sales"));
         }
         if (state.store(sale.store()).isEmpty()) {
             return Optional.of(new Declined(Reason.UNKNOWN_STORE, "there is no store " + sale.store()));

@@ -68,7 +68,7 @@ public record SalesImports(SalesState state) {
 
     private Optional<Declined> checkChange(String id, Sale.Voiding by) {
         if (!state.isManager(by.by())) {
-            return Optional.of(new Declined(Reason.NOT_A_MANAGER, "only a manager changes a whole import"));
+            return Optional.of(new Declined(Reason.NOT_A_MANAGER, "only a manager may void or restore an import"));
         }
         return state.imported(id).isPresent()
                 ? Optional.empty()

@@ -79,7 +79,7 @@ public final class SalesMachine {
     private Decision register(long index, Command.RegisterUser command) {
         User user = command.user();
         if (user.role() == Role.MANAGER && command.by().filter(state::isManager).isEmpty()) {
-            return notAManager("creates a manager's account");
+            return notAManager("create a manager's account");
         }
         if (state.user(user.cpf()).isPresent()) {
             return new Declined(Reason.CPF_TAKEN, "this CPF already has an account");
@@ -93,7 +93,8 @@ public final class SalesMachine {
 
     private Decision createFirstManager(long index, Command.FirstManager command) {
         if (state.hasManager()) {
-            return new Declined(Reason.MANAGER_EXISTS, "there is a manager already, who can create others");
+            return new Declined(
+                    Reason.MANAGER_EXISTS, "a manager already exists; log in as that manager to create others");
         }
         if (state.user(command.user().cpf()).isPresent()) {
             return new Declined(Reason.CPF_TAKEN, "this CPF already has an account");
@@ -115,7 +116,7 @@ public final class SalesMachine {
             return SaleRules.accountClosed();
         }
         if (session.expiresMillis() <= command.atMillis()) {
-            return new Declined(Reason.EXPIRED, "the session would be over before it began");
+            return new Declined(Reason.EXPIRED, "the session would expire before it starts; check the servers' clocks");
         }
         long lockedUntil = state.failures(session.cpf())
                 .map(SalesState.LoginFailures::lockedUntilMillis)
@@ -165,7 +166,7 @@ public final class SalesMachine {
             return SaleRules.accountClosed();
         }
         if (!own && !state.isManager(command.by())) {
-            return notAManager("changes the password of another");
+            return notAManager("change another user's password");
         }
         state.put(user.get().withPassword(command.passwordHash()));
         state.clearFailures(command.cpf());
@@ -181,10 +182,10 @@ public final class SalesMachine {
             return new Declined(Reason.UNKNOWN_USER, "no account with this CPF");
         }
         if (command.by().isPresent() && !state.isManager(command.by().get())) {
-            return notAManager("closes an account");
+            return notAManager("close an account");
         }
         if (command.by().equals(Optional.of(command.cpf()))) {
-            return new Declined(Reason.OWN_ACCOUNT, "nobody closes their own account: ask another manager");
+            return new Declined(Reason.OWN_ACCOUNT, "you cannot close your own account; ask another manager");
         }
         if (user.get().isClosed()) {
             return new Decision.AccountClosed(user.get());
@@ -200,14 +201,14 @@ public final class SalesMachine {
 
     private Decision addChain(long index, Command.AddChain command) {
         if (!state.isManager(command.by())) {
-            return notAManager("adds a chain");
+            return notAManager("add a chain");
         }
         Chain chain = command.chain();
         Optional<Chain> first = state.chain(chain.id());
         if (first.isPresent()) {
             return first.get().equals(chain)
                     ? new Decision.ChainAdded(chain, true)
-                    : new Declined(Reason.OTHER_CONTENT, "chain " + chain.id() + " exists with another name");
+                    : new Declined(Reason.OTHER_CONTENT, "chain " + chain.id() + " already exists with another name");
         }
         state.put(chain);
         state.audit(new SalesState.Audit(
@@ -217,14 +218,16 @@ public final class SalesMachine {
 
     private Decision addStore(long index, Command.AddStore command) {
         if (!state.isManager(command.by())) {
-            return notAManager("adds a store");
+            return notAManager("add a store");
         }
         Store store = command.store();
         Optional<Store> first = state.store(store.id());
         if (first.isPresent()) {
             return first.get().equals(store)
                     ? new Decision.StoreAdded(store, true)
-                    : new Declined(Reason.OTHER_CONTENT, "store " + store.id() + " exists with other content");
+                    : new Declined(
+                            Reason.OTHER_CONTENT,
+                            "store " + store.id() + " already exists with a different name, CNPJ or chain");
         }
         if (state.chain(store.chain()).isEmpty()) {
             return new Declined(Reason.UNKNOWN_CHAIN, "there is no chain " + store.chain());
@@ -253,6 +256,6 @@ public final class SalesMachine {
     }
 
     private static Declined notAManager(String what) {
-        return new Declined(Reason.NOT_A_MANAGER, "only a manager " + what);
+        return new Declined(Reason.NOT_A_MANAGER, "only a manager may " + what);
     }
 }

@@ -44,7 +44,7 @@ final class BatchingExecutor implements Executor {
                 task.run();
             } catch (RuntimeException | Error e) {
                 // Otherwise later tasks would wait for a thread that has ended.
-                LOG.error("a defect in answering", e);
+                LOG.error("Unexpected error while answering a request. This is a bug; please report it", e);
             } finally {
                 unfinished.decrementAndGet();
             }

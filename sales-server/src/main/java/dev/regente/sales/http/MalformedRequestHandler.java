@@ -15,7 +15,7 @@ final class MalformedRequestHandler extends ErrorHandler {
     public boolean handle(Request request, Response response, Callback callback) {
         int status = response.getStatus() >= 400 ? response.getStatus() : 500;
         Problem problem = status < 500
-                ? Problem.of(status, "bad-http", "the request is no HTTP that this server takes")
+                ? Problem.of(status, "bad-http", "the request is malformed, or its headers are too large")
                 : Problem.unknownOutcome(status, "internal", "internal server error");
         response.setStatus(status);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, Problem.TYPE);

@@ -148,7 +148,7 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
     /** Creates the error for a body that is too large, and closes the connection after the response. */
     private static Problem tooLarge(Exchange exchange, RouteTable.Endpoint endpoint) {
         exchange.header("Connection", "close");
-        return Problem.of(413, "too-large", "this request has at most " + endpoint.maxBytes() + " bytes");
+        return Problem.of(413, "too-large", "the request body may have at most " + endpoint.maxBytes() + " bytes");
     }
 
     private void readBody(Exchange exchange, Request request, RouteTable.Endpoint endpoint) {
@@ -161,7 +161,10 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
                         exchange.body(bytes.toByteArray());
                         dispatch(exchange, endpoint);
                     } else {
-                        sendProblem(exchange, Problem.of(400, "cut-short", "the request ended before its body did"));
+                        sendProblem(
+                                exchange,
+                                Problem.of(
+                                        400, "cut-short", "the connection ended before the request body was complete"));
                     }
                 })
                 .run();
@@ -238,7 +241,8 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
             workers.execute(() -> runRoute(exchange, endpoint.route()));
         } catch (RejectedExecutionException e) {
             sendProblem(
-                    exchange, Problem.retryLater(503, "busy", 1, "too many requests wait at this node; try another"));
+                    exchange,
+                    Problem.retryLater(503, "busy", 1, "too many requests are waiting on this node; try another node"));
         }
     }
 
@@ -280,10 +284,11 @@ final class RequestHandler extends Handler.Abstract.NonBlocking {
         } else if (cause instanceof LogException log) {
             return Problem.of(log);
         } else if (cause instanceof RejectedExecutionException) {
-            return Problem.unknownOutcome(503, "busy", "too many requests wait at this node, or it stops; try another");
+            return Problem.unknownOutcome(503, "busy", "this node is overloaded or shutting down; try another node");
         } else if (cause instanceof DatabaseException) {
             LOG.error("{} {}: {}", exchange.method(), exchange.pattern(), cause.getMessage());
-            return Problem.unknownOutcome(503, "database", "this node's database does not work");
+            return Problem.unknownOutcome(
+                    503, "database", "this node's database failed; try another node, and see this node's log");
         }
         LOG.error("{} {} failed", exchange.method(), exchange.pattern(), cause);
         return Problem.unknownOutcome(500, "internal", "internal server error; see the server's log");

@@ -94,7 +94,7 @@ public final class SalesHttp implements AutoCloseable {
             throw new UncheckedIOException(e);
         } catch (Exception e) {
             http.close();
-            throw new IllegalStateException("HTTP does not start: " + e.getMessage(), e);
+            throw new IllegalStateException("Cannot start the HTTP server: " + e.getMessage(), e);
         }
     }
 
@@ -154,7 +154,7 @@ public final class SalesHttp implements AutoCloseable {
         handler = new RequestHandler(routes, slowClients, workers, metrics, exchange -> {
             services.demo().ifPresent(DemoControls::awaitResume);
             if (certificate.isPresent() && !exchange.isEncrypted()) {
-                throw Problem.of(400, "needs-https", "this node answers HTTPS: write https:// in place of http://");
+                throw Problem.of(400, "needs-https", "this node serves HTTPS; use https:// instead of http://");
             }
             if (pages.handleCors(exchange)) {
                 return false;
@@ -273,7 +273,7 @@ public final class SalesHttp implements AutoCloseable {
             handler.awaitIdle(STOP_MILLIS);
             server.stop();
         } catch (Exception e) {
-            throw new IllegalStateException("HTTP does not stop: " + e.getMessage(), e);
+            throw new IllegalStateException("Cannot stop the HTTP server: " + e.getMessage(), e);
         } finally {
             workers.shutdownNow();
             passwords.close();

@@ -158,7 +158,7 @@ final class Applier {
                 clearTrouble();
             } catch (DatabaseException e) {
                 if (!e.isRetryable()) {
-                    LOG.error("cannot apply the log: {}", e.getMessage());
+                    LOG.error("Cannot apply the log to the database: {}", e.getMessage());
                     onFailure.accept(e.getMessage());
                     return;
                 }
@@ -166,8 +166,8 @@ final class Applier {
                     return;
                 }
             } catch (RuntimeException e) {
-                LOG.error("a defect in applying the log", e);
-                onFailure.accept("a defect in applying the log: " + e);
+                LOG.error("Unexpected error while applying the log. This is a bug; please report it", e);
+                onFailure.accept("unexpected error while applying the log: " + e);
                 return;
             }
         }
@@ -206,7 +206,7 @@ final class Applier {
     private void sleep(long nanos) {
         LockSupport.parkNanos(this, nanos);
         if (Thread.interrupted()) {
-            LOG.warn("the applier was interrupted, and goes on");
+            LOG.debug("Ignoring an interrupt of the thread that applies the log");
         }
     }
 
@@ -289,20 +289,21 @@ final class Applier {
         uncommitted.clear();
         deferred.clear();
         if (trouble.isEmpty()) {
-            LOG.warn("{}; this node tries again until it is free", reason);
+            LOG.warn("Cannot write to the database: {}. This node keeps retrying until the lock is released", reason);
             troubleSinceNanos = System.nanoTime();
             trouble = Optional.of(reason);
             onLocked.accept(reason);
         }
         if (backlog() > Runtime.getRuntime().maxMemory() / BACKLOG_HEAP_DIVISOR) {
             onFailure.accept(reason + "; " + backlog() / 1_000_000
-                    + " MB of sales wait for it, and this node's memory allows no more: end that program");
+                    + " MB of sales are waiting for the lock, which is this node's memory limit. Stop"
+                    + " the program that holds the lock, then restart the node");
             return false;
         }
         try {
             return !stopped.await(RETRY_MILLIS, TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
-            LOG.warn("the applier was interrupted, and goes on");
+            LOG.debug("Ignoring an interrupt of the thread that applies the log");
             return true;
         }
     }
@@ -311,7 +312,7 @@ final class Applier {
         if (trouble.isPresent()) {
             trouble = Optional.empty();
             LOG.info(
-                    "the database is free again after {} s, and up to entry {}",
+                    "The database is no longer locked after {} s, and has applied the log up to entry {}",
                     TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - troubleSinceNanos),
                     database.applied());
         }

@@ -42,7 +42,7 @@ public final class ContactCodec implements MessageCodec<ContactMessage> {
     public ContactMessage decode(byte[] bytes) throws MalformedMessage {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Rec rec)) {
-                throw new IllegalArgumentException("not a record");
+                throw new IllegalArgumentException("expected a record");
             }
             return switch (rec.name()) {
                 case "address" ->
@@ -59,10 +59,10 @@ public final class ContactCodec implements MessageCodec<ContactMessage> {
                     new ContactMessage.SnapshotPart(
                             rec.num("index"), rec.num("offset"), rec.num("total"), (Value.Bytes) rec.get("bytes"));
                 case "petition" -> new ContactMessage.OperatorCommand((Value.Bytes) rec.get("payload"));
-                default -> throw new IllegalArgumentException("no kind " + rec.name());
+                default -> throw new IllegalArgumentException("unknown message type " + rec.name());
             };
         } catch (IllegalArgumentException | ClassCastException e) {
-            throw new MalformedMessage("no contact message: " + e.getMessage());
+            throw new MalformedMessage("malformed status message: " + e.getMessage());
         }
     }
 }

@@ -79,7 +79,9 @@ final class DatabaseWatch implements AutoCloseable {
                 check.run();
             }
         } catch (InterruptedException e) {
-            LOG.warn("{} looks after its database no more: it was interrupted", self);
+            LOG.warn(
+                    "{} stopped checking the shared database because its thread was interrupted. Restart the node",
+                    self);
         }
     }
 
@@ -101,7 +103,7 @@ final class DatabaseWatch implements AutoCloseable {
         if (trouble.isPresent()) {
             trouble = Optional.empty();
             election.control().request(new ElectionRequest.Eligible(true, ""));
-            LOG.info("{} reaches the shared database again", self);
+            LOG.info("{} can reach the shared database again", self);
         }
     }
 
@@ -110,10 +112,10 @@ final class DatabaseWatch implements AutoCloseable {
         boolean isNew = trouble.isEmpty();
         trouble = Optional.of(reason);
         if (isNew) {
-            LOG.warn("{} can neither lead nor answer questions: {}", self, reason);
+            LOG.warn("{} cannot coordinate or answer queries until the shared database is back: {}", self, reason);
             nextHandOffAt = FAILURES_BEFORE_HAND_OFF;
             handOffPause = 1;
-            election.control().request(new ElectionRequest.Eligible(false, "it does not reach the shared database"));
+            election.control().request(new ElectionRequest.Eligible(false, "it cannot reach the shared database"));
             onLost.run();
         }
         if (failures >= nextHandOffAt

@@ -15,6 +15,7 @@ import dev.regente.election.kernel.Roster;
 import dev.regente.election.kernel.Value;
 import dev.regente.election.observe.QueuedLog;
 import dev.regente.sales.domain.CommandCodec;
+import dev.regente.sales.domain.Decision;
 import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -129,7 +130,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                 try {
                     http.put(from, URI.create(address.http()));
                 } catch (IllegalArgumentException e) {
-                    LOG.warn("{} says that it answers at an address that is none", from);
+                    LOG.warn("{} reported an invalid HTTP address. Check --advertise and --http on that node", from);
                 }
                 if (before != null && before != 0 && before != address.process()) {
                     onPeerRestarted(from);
@@ -154,9 +155,13 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private void submitOperatorCommand(NodeId from, Value.Bytes payload) {
         submit(payload)
                 .whenComplete((decision, failure) -> LOG.info(
-                        "a command of an operator at {}: {}",
+                        "Result of an operator's command from {}: {}",
                         from,
-                        failure == null ? decision : "not done: " + failure.getMessage()));
+                        failure != null
+                                ? "failed: " + failure.getMessage()
+                                : decision instanceof Decision.Declined declined
+                                        ? "declined: " + declined.detail()
+                                        : "done"));
     }
 
     final boolean send(NodeId to, ContactMessage message) {
@@ -237,7 +242,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private Optional<String> nonMemberReason() {
         return members().keySet().stream().anyMatch(member -> member.id().equals(self))
                 ? Optional.empty()
-                : Optional.of("it is no member of the cluster: add it, or stop it");
+                : Optional.of("it is not a member of the cluster; add it with regente server add, or stop it");
     }
 
     private Map<Roster.Member, String> members() {

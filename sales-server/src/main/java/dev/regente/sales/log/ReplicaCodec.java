@@ -90,16 +90,16 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
     public ReplicaMessage decode(byte[] bytes) throws MalformedMessage {
         try {
             if (!(ValueCodec.decode(bytes) instanceof Value.Seq seq)) {
-                throw new IllegalArgumentException("not a sequence");
+                throw new IllegalArgumentException("expected a sequence");
             }
             Reader in = new Reader(seq.items());
             ReplicaMessage message = read(in);
             if (in.next != seq.items().size()) {
-                throw new IllegalArgumentException("fields after the end");
+                throw new IllegalArgumentException("unexpected data after the last field");
             }
             return message;
         } catch (IllegalArgumentException e) {
-            throw new MalformedMessage("no replica message: " + e.getMessage());
+            throw new MalformedMessage("malformed replication message: " + e.getMessage());
         }
     }
 
@@ -126,7 +126,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             }
             case ACK -> new Ack(term, in.num(), in.num(), in.num(), in.num());
             case MISMATCH -> new Mismatch(term, in.position(), in.position(), in.num());
-            default -> throw new IllegalArgumentException("no kind " + kind);
+            default -> throw new IllegalArgumentException("unknown message type " + kind);
         };
     }
 
@@ -165,11 +165,11 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             if (take() instanceof Value.Num num) {
                 // No number of the protocol can be negative.
                 if (num.value() < 0) {
-                    throw new IllegalArgumentException("a negative number");
+                    throw new IllegalArgumentException("a number is negative");
                 }
                 return num.value();
             }
-            throw new IllegalArgumentException("a number is missing");
+            throw new IllegalArgumentException("expected a number");
         }
 
         Position position() {
@@ -182,7 +182,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
             while (next < items.size()) {
                 long term = num();
                 if (!(take() instanceof Value.Bytes payload)) {
-                    throw new IllegalArgumentException("a payload is missing");
+                    throw new IllegalArgumentException("expected an entry's payload");
                 }
                 entries.add(new Entry(term, payload));
             }
@@ -191,7 +191,7 @@ public final class ReplicaCodec implements MessageCodec<ReplicaMessage> {
 
         private Value take() {
             if (next >= items.size()) {
-                throw new IllegalArgumentException("it ends too early");
+                throw new IllegalArgumentException("the message is truncated");
             }
             return items.get(next++);
         }

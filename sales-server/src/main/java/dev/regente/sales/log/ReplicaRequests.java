@@ -84,7 +84,7 @@ public final class ReplicaRequests<T> {
 
     private CompletableFuture<T> add(long request, boolean isRead) {
         if (waiting.size() >= MAX_WAITING) {
-            return CompletableFuture.failedFuture(LogException.notDone("too many requests wait already"));
+            return CompletableFuture.failedFuture(LogException.notDone("too many requests are already waiting"));
         }
         CompletableFuture<T> answer = new CompletableFuture<>();
         waiting.put(request, new Waiting<>(answer, isRead, System.nanoTime()));
@@ -92,7 +92,7 @@ public final class ReplicaRequests<T> {
     }
 
     private void failUnsent(long request) {
-        fail(request, true, LogException.notDone("the node is stopping or overwhelmed"));
+        fail(request, true, LogException.notDone("the node is shutting down or overloaded"));
     }
 
     /** Completes a request; does nothing if it no longer waits. */
@@ -129,7 +129,11 @@ public final class ReplicaRequests<T> {
         long now = System.nanoTime();
         waiting.forEach((request, each) -> {
             if (now - each.sinceNanos() > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
-                fail(request, false, LogException.notDone("no majority answered within " + TIMEOUT_SECONDS + " s"));
+                fail(
+                        request,
+                        false,
+                        LogException.notDone(
+                                "a majority of the nodes did not answer within " + TIMEOUT_SECONDS + " s"));
             }
         });
     }

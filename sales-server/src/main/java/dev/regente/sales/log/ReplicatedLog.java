@@ -189,7 +189,7 @@ public class ReplicatedLog extends NodeLog {
                 scheduler.schedule(
                         Threads.guarded(this::pollForAdmission), ADMISSION_RETRY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (RejectedExecutionException e) {
-                LOG.debug("the log was closed before the election admitted this node");
+                LOG.debug("The log was closed before the election admitted this node");
             }
         } else {
             ask(replica, ReplicaAsk.Admitted::new);
@@ -248,7 +248,7 @@ public class ReplicatedLog extends NodeLog {
         return trouble()
                 .map(Eligibility::mustNotLead)
                 .orElseGet(() -> lagsBehind()
-                        ? Eligibility.notEligible("its database still takes in what the log holds")
+                        ? Eligibility.notEligible("its database is still catching up with the log")
                         : Eligibility.eligible());
     }
 
@@ -303,8 +303,8 @@ public class ReplicatedLog extends NodeLog {
         } else if (notice instanceof ReplicaNotice.Eligible eligible) {
             listener.eligibilityChanged(eligible.eligible(), eligible.reason());
             if (eligible.reason().equals(ReplicaNotice.Eligible.CANNOT_WRITE)) {
-                onFailure.accept(
-                        "its disk refused a write to the log; make room or fix the disk, then start the node again");
+                onFailure.accept("it cannot write the log to disk. Free up space or repair the disk, then"
+                        + " restart the node");
             }
         } else if (notice instanceof ReplicaNotice.Contradicted contradicted) {
             reportConflict(contradicted);
@@ -316,14 +316,14 @@ public class ReplicatedLog extends NodeLog {
 
     /** Tells the operator that only this node has some acknowledged entries, and how to keep them. */
     private void reportConflict(ReplicaNotice.Contradicted notice) {
-        contradiction = Optional.of("it has acknowledged entries, up to entry " + notice.last()
-                + ", that the other nodes lack: back this node up first");
+        contradiction = Optional.of("it has acknowledged log entries that the other nodes lack (up to entry "
+                + notice.last() + "); back up this node before you change anything");
         LOG.error(
-                "{} has acknowledged entries, up to entry {}, that {} and the other nodes lack: they continued from an older"
-                        + " copy of a disk. Nothing is overwritten: this node takes no part until it is replaced. Back it"
-                        + " up first, while it runs: regente server backup --data {} --to FILE. Then bring the missing"
-                        + " sales back, and replace this node, as \"An old copy of a disk came back\" in"
-                        + " docs/sales/operations.md says",
+                "{} has acknowledged log entries up to entry {} that {} and the other nodes lack,"
+                        + " because they continued from an older copy of a disk. To keep these entries, this"
+                        + " node has stopped participating. First back it up while it runs: regente server"
+                        + " backup --data {} --to FILE. Then recover the missing sales and replace this node;"
+                        + " see \"An old copy of a disk came back\" in docs/sales/operations.md",
                 self,
                 notice.last(),
                 notice.from(),
@@ -339,14 +339,16 @@ public class ReplicatedLog extends NodeLog {
             return;
         }
         long last = Math.max(lastIndex, database.applied());
-        contradiction = Optional.of("its disk is stale, and it may have acknowledged sales, up to entry " + last
-                + ", that the other nodes lack: back this node up first");
+        contradiction =
+                Optional.of("its disk is stale, and it may have acknowledged sales that the other nodes lack (up"
+                        + " to entry " + last + "); back up this node before you change anything");
         LOG.error(
-                "{} continued from an old or empty disk while the other members were away. Only this node has what it"
-                        + " acknowledged since that disk came back: up to entry {}, of which {} entries are of this start."
-                        + " Nothing is overwritten: it takes no part until it is replaced. Back it up first, while it runs:"
-                        + " regente server backup --data {} --to FILE. Then bring the missing sales back, and replace this"
-                        + " node, as \"An old copy of a disk came back\" in docs/sales/operations.md says",
+                "{} ran on an old or empty disk while the other members were down, so the sales that"
+                        + " it acknowledged since then exist only here. Its log ends at entry {}, and {}"
+                        + " entries were added since this process started. To keep them, this node has stopped"
+                        + " participating. First back it up while it runs: regente server backup --data {}"
+                        + " --to FILE. Then recover the missing sales and replace this node; see \"An old copy"
+                        + " of a disk came back\" in docs/sales/operations.md",
                 self,
                 last,
                 last - indexAtStart,
@@ -354,7 +356,14 @@ public class ReplicatedLog extends NodeLog {
     }
 
     private void onRefused(ReplicaNotice.RequestRefused refused) {
-        String reason = refused.reason().replace('-', ' ');
+        String reason =
+                switch (refused.reason()) {
+                    case "not-serving" -> "this node is not the coordinator";
+                    case "handing-off" -> "the coordinator is transferring leadership";
+                    case "lead-ended" -> "the coordinator lost its leadership";
+                    case "too-many-pending" -> "too many requests are already waiting";
+                    default -> "the command is " + refused.reason().replace('-', ' ');
+                };
         LogException notDone =
                 LEAD_MOVING.contains(refused.reason()) ? LogException.leadMoving(reason) : LogException.notDone(reason);
         requests.fail(refused.request(), refused.surelyNotDone(), notDone);
@@ -428,7 +437,7 @@ public class ReplicatedLog extends NodeLog {
     private void installSnapshot(Path copy) {
         applier.runInOrder(() -> {
             if (database.install(copy)) {
-                LOG.info("{} took over a state up to entry {}", self, database.applied());
+                LOG.info("{} installed a snapshot up to log entry {}", self, database.applied());
             }
             Position end = database.installed();
             if (end.index() > 0) {
@@ -443,6 +452,6 @@ public class ReplicatedLog extends NodeLog {
         snapshots.close();
         applier.stop();
         scheduler.shutdownNow();
-        requests.failAll(LogException.notDone("the node stops"));
+        requests.failAll(LogException.notDone("the node is shutting down"));
     }
 }

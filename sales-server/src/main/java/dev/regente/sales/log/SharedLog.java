@@ -84,9 +84,9 @@ public final class SharedLog extends NodeLog {
     public CompletionStage<Decision> submit(Value.Bytes payload) {
         CompletableFuture<Decision> answer = new CompletableFuture<>();
         if (!serving()) {
-            answer.completeExceptionally(LogException.leadMoving("not serving"));
+            answer.completeExceptionally(LogException.leadMoving("this node is not the coordinator"));
         } else if (!queue.offer(new Waiting(payload, answer))) {
-            answer.completeExceptionally(LogException.notDone("too many requests wait already"));
+            answer.completeExceptionally(LogException.notDone("too many requests are already waiting"));
         }
         return answer;
     }
@@ -134,11 +134,11 @@ public final class SharedLog extends NodeLog {
                     batch.clear();
                 }
             } catch (InterruptedException e) {
-                LOG.warn("the writer was interrupted, and goes on");
+                LOG.debug("Ignoring an interrupt of the thread that writes to the shared database");
             }
         }
         queue.drainTo(batch);
-        fail(batch, LogException.notDone("the node stops"));
+        fail(batch, LogException.notDone("the node is shutting down"));
     }
 
     private void sealIfElected() {
@@ -156,7 +156,11 @@ public final class SharedLog extends NodeLog {
             String refusal = token + ": " + e.getMessage();
             if (!refusal.equals(lastRefusal)) {
                 lastRefusal = refusal;
-                LOG.warn("{} cannot serve yet under token {}", self, refusal);
+                LOG.warn(
+                        "{} was elected, but cannot register its token in the shared database and keeps"
+                                + " retrying. Token {}",
+                        self,
+                        refusal);
             }
             refusals = e.stale() ? refusals + 1 : 0;
             if (refusals >= MAX_REFUSALS) {
@@ -170,7 +174,7 @@ public final class SharedLog extends NodeLog {
     private void write(List<Waiting> batch) {
         long token = servingToken();
         if (token == 0) {
-            fail(batch, LogException.leadMoving("not serving"));
+            fail(batch, LogException.leadMoving("this node is not the coordinator"));
             return;
         }
         try {

@@ -104,9 +104,10 @@ final class SnapshotReceivers {
                 all.remove();
             } else if (kept > maxBytes) {
                 LOG.warn(
-                        "{} has not taken over its copy of the state while the log grew by {} MB, and this node's memory"
-                                + " allows no more: it must begin anew with a newer copy. If this comes again, let it join"
-                                + " when there is less to do, or give the servers more memory (-Xmx)",
+                        "{} must restart its snapshot download, because the log grew by {} MB in the"
+                                + " meantime, which is more than this node can keep in memory. If this happens"
+                                + " again, let that node join when the load is lower, or give the servers more"
+                                + " memory (-Xmx)",
                         entry.getKey(),
                         kept / 1_000_000);
                 all.remove();

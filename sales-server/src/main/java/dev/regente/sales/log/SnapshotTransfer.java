@@ -134,7 +134,11 @@ final class SnapshotTransfer implements AutoCloseable {
     }
 
     private void begin(NodeId from, long base) {
-        LOG.info("{} lacks entries up to {} that {} has cut off: copies its state", self, base, from);
+        LOG.info(
+                "{} needs log entries up to {} that {} has already compacted, so it downloads a snapshot",
+                self,
+                base,
+                from);
         source = from;
         minimumIndex = base;
         incomingIndex = 0;
@@ -173,7 +177,10 @@ final class SnapshotTransfer implements AutoCloseable {
             Files.write(incomingFile, part.bytes().toArray(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             incomingBytes += part.bytes().length();
         } catch (IOException e) {
-            LOG.error("cannot keep a copy of {}: {}", source, e.getMessage());
+            LOG.error(
+                    "Cannot store the snapshot from {}: {}. Check the free space in the data directory",
+                    source,
+                    e.getMessage());
             reset();
             return;
         }
@@ -183,11 +190,16 @@ final class SnapshotTransfer implements AutoCloseable {
         }
         try {
             Position end = StateCopy.adopt(incomingFile, self);
-            LOG.info("{} copied the state of {} up to entry {}, {} bytes", self, source, end.index(), incomingBytes);
+            LOG.info(
+                    "{} downloaded a snapshot from {} up to log entry {} ({} bytes)",
+                    self,
+                    source,
+                    end.index(),
+                    incomingBytes);
             complete = true;
             onComplete.accept(incomingFile);
         } catch (DatabaseException e) {
-            LOG.error("the copy from {} is no good: {}", source, e.getMessage());
+            LOG.error("The snapshot from {} is unusable and will be downloaded again: {}", source, e.getMessage());
             reset();
         }
     }
@@ -212,7 +224,7 @@ final class SnapshotTransfer implements AutoCloseable {
             try {
                 sendPart(from, wanted);
             } catch (IOException | DatabaseException e) {
-                LOG.error("cannot give {} a copy: {}", from, e.getMessage());
+                LOG.error("Cannot send a snapshot to {}: {}", from, e.getMessage());
                 outgoing = Optional.empty();
                 receivers.remove(from);
             }
@@ -234,7 +246,7 @@ final class SnapshotTransfer implements AutoCloseable {
             outgoing = Optional.of(database.copyTo(outgoingFile));
             receivers.recordGrowth(database.applied());
             LOG.info(
-                    "copied the state up to entry {} in {} ms",
+                    "Created a snapshot up to log entry {} in {} ms",
                     outgoing.get().index(),
                     (System.nanoTime() - startNanos) / 1_000_000);
         }
@@ -245,7 +257,7 @@ final class SnapshotTransfer implements AutoCloseable {
             ByteBuffer bytes = ByteBuffer.allocate((int) Math.min(PART_BYTES, total - offset));
             while (bytes.hasRemaining()) {
                 if (file.read(bytes, offset + bytes.position()) < 0) {
-                    throw new IOException(outgoingFile + " became shorter");
+                    throw new IOException(outgoingFile + " was truncated while it was being read");
                 }
             }
             sender.accept(
@@ -253,7 +265,7 @@ final class SnapshotTransfer implements AutoCloseable {
                     new ContactMessage.SnapshotPart(outgoing.get().index(), offset, total, Value.of(bytes.array())));
             if (offset + bytes.capacity() >= total) {
                 // The file is kept in case the last part is lost. The next snapshot replaces it.
-                LOG.info("gave {} a copy of {} bytes", to, total);
+                LOG.info("Sent a snapshot to {} ({} bytes)", to, total);
             }
         }
     }
@@ -263,7 +275,7 @@ final class SnapshotTransfer implements AutoCloseable {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + "-journal"));
         } catch (IOException e) {
-            LOG.warn("cannot remove {}: {}", file, e.getMessage());
+            LOG.warn("Cannot delete the temporary snapshot file {}: {}", file, e.getMessage());
         }
     }
 
@@ -272,7 +284,8 @@ final class SnapshotTransfer implements AutoCloseable {
         executor.shutdownNow();
         try {
             if (!executor.awaitTermination(5, TimeUnit.SECONDS)) {
-                LOG.warn("a copy is still being written");
+                LOG.info("Shutting down while a snapshot is still being written. Its temporary file is"
+                        + " deleted on the next start");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -20,7 +20,7 @@ public final class Threads {
             try {
                 work.run();
             } catch (RuntimeException e) {
-                throw new AssertionError("the thread " + name + " has failed", e);
+                throw new AssertionError("The thread " + name + " failed with an unexpected exception", e);
             }
         });
     }
@@ -45,7 +45,10 @@ public final class Threads {
             try {
                 task.run();
             } catch (RuntimeException e) {
-                LOG.error("a defect in the thread {}", Thread.currentThread().getName(), e);
+                LOG.error(
+                        "Unexpected error in the thread {}. This is a bug; please report it",
+                        Thread.currentThread().getName(),
+                        e);
             } catch (Error e) {
                 Thread current = Thread.currentThread();
                 current.getUncaughtExceptionHandler().uncaughtException(current, e);

@@ -208,7 +208,7 @@ final class Coordinator {
         }
         return phase == Phase.SERVING && !handOff.isRunning()
                 ? replication.membershipChangeBlocker(next)
-                : "the coordinator does not serve now";
+                : "the coordinator is still taking over or is transferring leadership; try again in a" + " moment";
     }
 
     void onMembersChanged() {

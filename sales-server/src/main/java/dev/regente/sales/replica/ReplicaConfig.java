@@ -67,7 +67,9 @@ public record ReplicaConfig(Timing timing, Limits limits, boolean fixedResend) {
         /** Rejects limits that cannot work. */
         public Limits {
             if (entries < 1 || bytes < 1 || payloadBytes < 1 || window < 1 || pending < 1 || farBehind < 1) {
-                throw new IllegalArgumentException("every limit is at least 1");
+                throw new IllegalArgumentException(
+                        "The limits entries, bytes, payloadBytes, window, pending and farBehind must each be"
+                                + " at least 1");
             }
         }
     }

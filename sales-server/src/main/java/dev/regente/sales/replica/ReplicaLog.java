@@ -424,8 +424,8 @@ public final class ReplicaLog {
             return;
         }
         if (!fields.saving() && !fields.has("entries")) {
-            throw new IllegalArgumentException(
-                    "a log of more than " + SAVED_ENTRIES + " entries is saved as a hash and cannot be restored");
+            throw new IllegalArgumentException("Cannot restore this state: a log of more than " + SAVED_ENTRIES
+                    + " entries is saved only as a hash");
         }
         List<Entry> all = new ArrayList<>(entries);
         fields.items("entries", all, Entry::toValue, Entry::of);

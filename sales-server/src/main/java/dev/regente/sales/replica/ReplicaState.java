@@ -71,7 +71,7 @@ final class ReplicaState {
             Position installed,
             Set<ReplicaRule> removed) {
         if (appliedIndex < 0) {
-            throw new IllegalArgumentException("an applied index is 0 or more, not " + appliedIndex);
+            throw new IllegalArgumentException("The applied index must be 0 or more, but was " + appliedIndex);
         }
         this.installed = installed;
         this.roster = roster;
@@ -250,8 +250,9 @@ final class ReplicaState {
         Invariant.check(
                 commit <= log.lastIndex(),
                 "applied-in-log",
-                "the application applied " + commit + " entries, the journal holds " + log.lastIndex()
-                        + ": what lies in the data directory is not of one moment; move it away and replace the node");
+                "the database has applied " + commit + " log entries, but the journal holds only " + log.lastIndex()
+                        + ". The files in the data directory are from different points in time. Move"
+                        + " the directory away and run regente node replace");
     }
 
     void onWriteFailed(String reason) {

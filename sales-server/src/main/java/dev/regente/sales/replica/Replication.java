@@ -168,13 +168,13 @@ final class Replication {
     /** Returns why the membership cannot change to {@code next} yet, or an empty string if it can. */
     String membershipChangeBlocker(Roster next) {
         if (highestOfMajority(log.durableIndex(), follower -> follower.durable) < state.commit()) {
-            return "a majority of the present members must have the whole log";
+            return "a majority of the current members must first store the whole log; try again in a moment";
         }
         for (Follower follower : followers.values()) {
             boolean isNewVoter = !follower.votes && next.votes(follower.id);
             if (isNewVoter && follower.durable + state.config.limits().entries() < state.commit()) {
-                return follower.id + " must copy the log before it gets a vote: it has " + follower.durable + " of "
-                        + state.commit() + " entries";
+                return follower.id + " must catch up before it can become a voter: it has " + follower.durable + " of "
+                        + state.commit() + " log entries";
             }
         }
         return "";

@@ -13,13 +13,17 @@ import picocli.CommandLine.Option;
 @Command(
         name = "backup",
         header = "Writes a backup of a node, which may be running.",
-        description = "Writes a consistent copy of a node's state into a file; the node may go on with its work.",
-        footer = {"", "Exit codes: 0 written, 1 not written, 2 the command line is wrong."})
+        description = "Writes a consistent copy of a node's database to a file. The node can keep running.",
+        footer = {"", "Exit codes: 0 backup written, 1 backup failed, 2 invalid command line."})
 final class BackupCommand extends DataFileCommand {
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "The directory of the node.")
+    @Option(names = "--data", required = true, paramLabel = "DIR", description = "The node's data directory.")
     private Path data;
 
-    @Option(names = "--to", required = true, paramLabel = "FILE", description = "The copy; must not exist.")
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "FILE",
+            description = "The backup file to create. It must not exist yet.")
     private Path target;
 
     @Override
@@ -27,20 +31,21 @@ final class BackupCommand extends DataFileCommand {
         Path file = data.resolve("sales.db");
         Optional<String> unreadable = unreadableReason(file);
         if (unreadable.isPresent()) {
-            return usageError(unreadable.get() + "; --data is the directory of a node, and only its user may read it");
+            return usageError(unreadable.get()
+                    + ". --data must be a node's data directory, and you must run this command as the node's user");
         }
         if (Files.exists(target)) {
-            return usageError(target + " exists already: choose another file");
+            return usageError(target + " already exists; choose another file");
         }
         try {
             RestoredCluster members = RestoredCluster.ofNode(data);
             long index = StateCopy.create(file, target).index();
             StateCopy.writeMembers(target, members.text());
-            return printResult("the state up to entry " + index + " is in " + target);
+            return printResult("Wrote a backup up to log entry " + index + " to " + target);
         } catch (DatabaseException | IllegalArgumentException e) {
             return failure(e.getMessage());
         } catch (IOException e) {
-            return failure("cannot read the members in " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot read the cluster membership in " + data + ": " + DatabaseException.reason(e));
         }
     }
 }

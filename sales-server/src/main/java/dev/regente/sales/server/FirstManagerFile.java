@@ -48,7 +48,8 @@ final class FirstManagerFile {
             return Optional.empty();
         }
         if (Files.size(file) > MAX_BYTES) {
-            throw new IOException(file + " is no request for a first manager");
+            throw new IOException(
+                    file + " is not a valid request for a first manager; delete it and run init-manager again");
         }
         Value.Bytes payload = Value.of(Files.readAllBytes(file));
         try {
@@ -58,7 +59,8 @@ final class FirstManagerFile {
         } catch (IllegalArgumentException e) {
             throw new IOException(file + " is damaged: run init-manager again", e);
         }
-        throw new IOException(file + " is no request for a first manager");
+        throw new IOException(
+                file + " is not a valid request for a first manager; delete it and run init-manager again");
     }
 
     void delete() throws IOException {

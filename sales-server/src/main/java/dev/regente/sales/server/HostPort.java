@@ -56,7 +56,7 @@ public record HostPort(String host, int port) {
             return InetAddress.getAllByName(host)[0];
         } catch (UnknownHostException e) {
             throw new UncheckedIOException(
-                    "the host name '" + host + "' in " + option + " is unknown on this machine", e);
+                    "the host name '" + host + "' in " + option + " cannot be resolved on this machine", e);
         }
     }
 

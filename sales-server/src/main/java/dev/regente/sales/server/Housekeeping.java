@@ -96,7 +96,7 @@ final class Housekeeping implements AutoCloseable {
     private void warnOnce(String message) {
         if (!lastWarning.equals(message)) {
             lastWarning = message;
-            LOG.warn("not done yet: {}", message);
+            LOG.warn("A setup task (first manager or sample data) failed and will be retried: {}", message);
         }
     }
 
@@ -110,8 +110,8 @@ final class Housekeeping implements AutoCloseable {
                         > 1;
         if (shared && !sharedAddress) {
             LOG.warn(
-                    "another node advertises {} too: requests that this node hands on may come back; give each node an"
-                            + " --advertise of its own",
+                    "Another node also advertises {}, so forwarded requests may come back to this"
+                            + " node. Give each node its own --advertise address",
                     status.ownHttp().get());
         }
         sharedAddress = shared;
@@ -126,10 +126,13 @@ final class Housekeeping implements AutoCloseable {
         if (!sampleManagers.isEmpty()) {
             sampleManagers.forEach(this::closeAccount);
         } else if (database.read(view -> view.hasManager())) {
-            LOG.info("there is a manager: the operator's request is done or void");
+            LOG.info(
+                    isRequestedManagerPresent(request.get())
+                            ? "First manager created"
+                            : "Skipped the request from init-manager: a manager already exists");
             firstManager.delete();
         } else if (log.serving()) {
-            LOG.info("the first manager: {}", submit(request.get()));
+            logOutcome(submit(request.get()), "First manager created", "The first manager was not created");
             firstManager.delete();
         } else {
             log.sendToCoordinator(request.get());
@@ -160,14 +163,23 @@ final class Housekeeping implements AutoCloseable {
                 CommandCodec.encode(new Command.CloseAccount(user.cpf(), Optional.empty(), System.currentTimeMillis()));
         Optional<ClusterStatus.Node> old = log.status().firstVoterUnableToRead(CommandCodec.CLOSED_ACCOUNTS);
         if (old.isPresent()) {
-            warnOnce("the sample manager is closed first, and node "
-                    + old.get().id().number() + " does not yet understand that: run the newest version on every node");
+            warnOnce("the sample manager's account must be closed first, but node "
+                    + old.get().id().number() + " runs a release that cannot close accounts. Upgrade all nodes");
         } else if (log.serving()) {
-            LOG.info("the sample manager, whose password is public: {}", submit(command));
+            logOutcome(
+                    submit(command),
+                    "Closed the sample manager's account, because its password is public",
+                    "The sample manager's account was not closed");
             wake();
         } else {
             log.sendToCoordinator(command);
         }
+    }
+
+    /** Returns whether the existing manager came from this request, which another node may have submitted. */
+    private boolean isRequestedManagerPresent(Value.Bytes request) {
+        User requested = ((Command.FirstManager) CommandCodec.decode(request)).user();
+        return database.read(view -> view.user(requested.cpf())).equals(Optional.of(requested));
     }
 
     private void loadSampleData() {
@@ -179,8 +191,15 @@ final class Housekeeping implements AutoCloseable {
         } else if (log.serving()) {
             String hash = PasswordHasher.hashBlocking(PasswordHasher.DEFAULT_COST, DemoData.PASSWORD);
             Command.Seed seed = DemoData.seed(hash, LocalDate.now(zone));
-            LOG.info("sample data: {}; {}", submit(CommandCodec.encode(seed)), DemoData.LOGINS);
+            logOutcome(
+                    submit(CommandCodec.encode(seed)),
+                    "Sample data loaded; " + DemoData.LOGINS,
+                    "The sample data was not loaded");
         }
+    }
+
+    private static void logOutcome(Decision decision, String success, String failure) {
+        LOG.info("{}", decision instanceof Decision.Declined declined ? failure + ": " + declined.detail() : success);
     }
 
     private Decision submit(Value.Bytes command) {

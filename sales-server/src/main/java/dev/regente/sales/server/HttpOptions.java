@@ -20,21 +20,23 @@ final class HttpOptions {
             names = "--http",
             paramLabel = "HOST:PORT",
             converter = HttpAddress.class,
-            description = "Where this node answers HTTP, or HTTPS with --https-cert.")
+            description = "The address on which this node listens for HTTP, or for HTTPS with --https-cert.")
     HostPort address;
 
     @Option(
             names = "--advertise",
             paramLabel = "URL",
-            description = "Where callers reach this node, if that is not --http.")
+            description = "The URL at which clients reach this node, if it differs from --http.")
     private URI advertised;
 
     @Option(
             names = "--https-cert",
             paramLabel = "FILE",
             description = {
-                "The certificate with which this node answers HTTPS, in PEM, followed by the intermediate ones. It names the host of --advertise or --http. With --https-password a PKCS #12 file with",
-                "the key in it. Read again when it changes."
+                "The HTTPS certificate in PEM format, followed by any intermediate certificates. It"
+                        + " must name the host of --advertise or --http. With --https-password, a PKCS #12"
+                        + " file that also contains the key.",
+                "The file is reloaded when it changes."
             })
     private Path httpsCert;
 
@@ -51,8 +53,9 @@ final class HttpOptions {
             names = "--https-ca",
             paramLabel = "FILE",
             description = {
-                "The certificates of the authorities of all nodes' --https-cert, in PEM, for what nodes forward to",
-                "each other; without it those that Java trusts. Without --https-cert, those of the proxies that end TLS."
+                "The CA certificates (PEM) to trust when this node forwards a request to another"
+                        + " node, or to the TLS proxy in front of it.",
+                "By default the CAs that Java trusts are used."
             })
     private Path httpsCa;
 
@@ -61,8 +64,9 @@ final class HttpOptions {
             paramLabel = "RATE",
             defaultValue = "20000/s",
             description = {
-                "Requests with one session, as 20/s or 300/m, with :BURST for how many at once (without it twice the",
-                "number); off for no limit. ${DEFAULT-VALUE} unless set."
+                "The rate limit per session, such as 20/s or 300/m, or off. Append :BURST to set the"
+                        + " burst size, which is otherwise twice the number.",
+                "Default: ${DEFAULT-VALUE}."
             })
     private String limitSession;
 
@@ -70,21 +74,24 @@ final class HttpOptions {
             names = "--limit-address",
             paramLabel = "RATE",
             defaultValue = "500/s:2000",
-            description = "Requests without a session from one address; ${DEFAULT-VALUE} unless set.")
+            description =
+                    "The rate limit per client address for requests without a session. Default: ${DEFAULT-VALUE}.")
     private String limitAddress;
 
     @Option(
             names = "--limit-login",
             paramLabel = "RATE",
             defaultValue = "20/s:200",
-            description = "Logins, new accounts and new passwords from one address; ${DEFAULT-VALUE} unless set.")
+            description = "The rate limit per client address for logins, new accounts and password changes."
+                    + " Default: ${DEFAULT-VALUE}.")
     private String limitLogin;
 
     @Option(
             names = "--limit-accounts",
             paramLabel = "RATE",
             defaultValue = "5/m:30",
-            description = "New accounts from one address, unless a manager opens them; ${DEFAULT-VALUE} unless set.")
+            description = "The rate limit per client address for new accounts. Managers are exempt. Default:"
+                    + " ${DEFAULT-VALUE}.")
     private String limitAccounts;
 
     @Option(
@@ -93,9 +100,9 @@ final class HttpOptions {
             split = ",",
             converter = Range.class,
             description = {
-                "The addresses of proxies in front of this node, as 10.0.0.7,10.1.0.0/16. For limits, a client is then"
-                        + " the",
-                "last address in X-Forwarded-For that is no proxy's; without it all their clients share one limit."
+                "The addresses of trusted proxies in front of this node, such as"
+                        + " 10.0.0.7,10.1.0.0/16. Rate limits then use the client address in X-Forwarded-For.",
+                "Without this option, all clients behind a proxy share one limit."
             })
     List<AddressRange> proxies = List.of();
 
@@ -103,10 +110,9 @@ final class HttpOptions {
     void checkHostName() {
         rejectIf(
                 advertised == null && !address.isUrlHost(),
-                "--http " + address.host()
-                        + " has characters that the host of a URL cannot have, such as an underscore, so"
-                        + " nothing can be forwarded to this node: use letters, digits, dots and hyphens, or give such a"
-                        + " name with --advertise " + scheme() + "://HOST:PORT");
+                "--http " + address.host() + " contains characters that are not allowed in a URL's host, such as an"
+                        + " underscore, so other nodes cannot forward requests to it. Use only"
+                        + " letters, digits, dots and hyphens, or set --advertise " + scheme() + "://HOST:PORT");
     }
 
     /**
@@ -116,13 +122,14 @@ final class HttpOptions {
     void checkReachability(boolean encrypted, boolean insecure) {
         rejectIf(
                 !insecure && !encrypted && !address.isLoopback("--http"),
-                "--http " + address.host() + " can be reached from other machines and HTTP is"
-                        + " not encrypted: give a certificate with --https-cert, put a TLS proxy in front of a loopback"
-                        + " address, or accept it with --insecure");
+                "--http " + address.host()
+                        + " can be reached from other machines, but HTTP is not encrypted. Set a certificate"
+                        + " with --https-cert, listen on a loopback address behind a TLS proxy, or accept the"
+                        + " risk with --insecure");
         rejectIf(
                 advertised == null && address.isWildcard(),
-                "--http " + address.host() + " is no address to call: say with --advertise " + scheme()
-                        + "://HOST:PORT where callers reach this node");
+                "--http " + address.host() + " is a wildcard address, which clients cannot connect to. Set --advertise "
+                        + scheme() + "://HOST:PORT to the address at which they reach this node");
         if (advertised != null) {
             checkAdvertised(encrypted, insecure);
         }
@@ -132,16 +139,17 @@ final class HttpOptions {
         boolean plain = "http".equalsIgnoreCase(advertised.getScheme());
         rejectIf(
                 advertised.getHost() == null || !(plain || "https".equalsIgnoreCase(advertised.getScheme())),
-                "--advertise " + advertised + " is no address like " + scheme()
-                        + "://sales1.example:8101, whose host has" + " only letters, digits, dots and hyphens");
+                "--advertise " + advertised + " is not a URL like " + scheme()
+                        + "://sales1.example:8101. The host may contain only letters, digits, dots and" + " hyphens");
         rejectIf(
                 plain && encrypted,
-                "--advertise " + advertised + " is http://, and this node answers HTTPS: write https://");
+                "--advertise " + advertised + " starts with http://, but this node serves HTTPS. Use https://");
         rejectIf(
                 plain && !insecure && !new HostPort(publicHost(), 0).isLoopback("--advertise"),
-                "--advertise " + advertised + " sends callers to another machine and HTTP is not encrypted: give a"
-                        + " certificate with --https-cert, advertise the https:// address of a TLS"
-                        + " proxy, or accept it with --insecure");
+                "--advertise " + advertised
+                        + " directs clients to another machine, but HTTP is not encrypted. Set a certificate"
+                        + " with --https-cert, advertise the https:// address of a TLS proxy, or accept the"
+                        + " risk with --insecure");
     }
 
     /** Returns whether only this machine reaches this node, as far as the options tell. */
@@ -165,7 +173,8 @@ final class HttpOptions {
         }
         rejectIf(
                 httpsCert == null || (httpsKey == null) == (httpsPassword == null),
-                "HTTPS needs --https-cert, and --https-key for PEM or --https-password for PKCS #12");
+                "HTTPS needs --https-cert together with either --https-key (for PEM) or"
+                        + " --https-password (for PKCS #12)");
         return Optional.of(new ServerTls.Source(httpsCert, httpsKey, httpsPassword, httpsCa));
     }
 
@@ -181,7 +190,7 @@ final class HttpOptions {
         try {
             return text.strip().equals("off") ? Optional.empty() : Optional.of(Rate.parse(text));
         } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(option + ": " + e.getMessage() + ", and not off", e);
+            throw new IllegalArgumentException(option + ": " + e.getMessage() + "; use off for no limit", e);
         }
     }
 

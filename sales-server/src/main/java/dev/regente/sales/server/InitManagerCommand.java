@@ -24,7 +24,7 @@ import picocli.CommandLine.ParameterException;
         header = "Creates the first manager.",
         description = {
             "Creates the first manager. The password is the first line of standard input.",
-            "Run it on the machine of any one node, before or while that runs."
+            "Run it on the machine of any one node, before the node starts or while it runs."
         })
 final class InitManagerCommand extends DataFileCommand {
     @Option(names = "--data", paramLabel = "DIR", required = true, description = "The node's data directory.")
@@ -55,7 +55,8 @@ final class InitManagerCommand extends DataFileCommand {
         } catch (IOException e) {
             return failure("cannot write to " + data + ": " + DatabaseException.reason(e));
         }
-        return printResult("The node of " + data + " will create the manager as soon as the cluster has a coordinator,"
+        return printResult("The node with the data directory " + data
+                + " will create the manager as soon as the cluster has a coordinator,"
                 + " unless there is a manager already.");
     }
 

@@ -37,19 +37,21 @@ import picocli.CommandLine.TypeConversionException;
 public final class NodeSettings {
     private static final Duration DEFAULT_HOLD_DOWN = Duration.ofSeconds(3);
 
-    @Option(names = "--id", paramLabel = "N", description = "The number of this node, 1 or more.")
+    @Option(names = "--id", paramLabel = "N", description = "This node's id, 1 or more.")
     Integer id;
 
     @Option(
             names = "--peers",
             paramLabel = "LIST",
-            description = "All nodes with this one, as 1=HOST:PORT,2=HOST:PORT,...; the same on all nodes.")
+            description = "All nodes, including this one, as 1=HOST:PORT,2=HOST:PORT,... Use the same list on"
+                    + " every node.")
     private String peers;
 
     @Option(
             names = "--bind",
             paramLabel = "HOST:PORT",
-            description = "Where to listen for the other nodes, if not at this node's address in --peers.")
+            description = "The address on which to listen for other nodes, if it differs from this node's address"
+                    + " in --peers.")
     private String bind;
 
     @Mixin
@@ -60,20 +62,23 @@ public final class NodeSettings {
             paramLabel = "WHO",
             defaultValue = "OPEN",
             description = {
-                "OPEN (the default): sellers open their own accounts. MANAGERS: only managers open accounts. The same"
-                        + " on",
-                "all nodes."
+                "Who creates seller accounts. OPEN (the default): sellers sign up themselves."
+                        + " MANAGERS: only managers create accounts.",
+                "Use the same value on every node."
             })
     private Registration registration;
 
-    @Option(names = "--data", paramLabel = "DIR", description = "The directory of this node; created if it is missing.")
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "This node's data directory. It is created if it does not exist.")
     Path data;
 
     @Option(
             names = "--store",
             paramLabel = "URL",
             description = {
-                "A PostgreSQL database that all nodes share, instead of a log of their own:",
+                "Store the sales in a PostgreSQL database that all nodes share, instead of a" + " replicated log:",
                 "jdbc:postgresql://HOST/DATABASE?user=USER."
             })
     String store;
@@ -82,16 +87,17 @@ public final class NodeSettings {
             names = "--store-password",
             paramLabel = "FILE",
             description = {
-                "The file whose first line is the password for --store; without it the environment variable",
-                "REGENTE_STORE_PASSWORD."
+                "The file whose first line is the password for --store.",
+                "By default the password is read from the environment variable REGENTE_STORE_PASSWORD."
             })
     private Path storePassword;
 
     @Option(
             names = "--demo-data",
             description = {
-                "Fill an empty system with sample data. Its invented users, with the password demo, are the seller Ana,",
-                "CPF 45678901234, the manager Lucas, 56789012345, and others. Only where no other machine reaches this node."
+                "Load sample data into an empty system. The sample users have the password demo, and"
+                        + " include the seller Ana (CPF 45678901234) and the manager Lucas (CPF 56789012345).",
+                "Allowed only if other machines cannot reach this node."
             })
     boolean demoData;
 
@@ -104,8 +110,9 @@ public final class NodeSettings {
             names = "--demo-address",
             paramLabel = "URL",
             description = {
-                "Where the program that started this node answers on this machine. The cluster page asks it for the",
-                "sales of its client and for replays of elections. With --demo-controls."
+                "The local URL of the demo program that started this node. The cluster page gets the"
+                        + " demo client's sales and election replays from it.",
+                "Requires --demo-controls."
             })
     URI demoAddress;
 
@@ -113,7 +120,8 @@ public final class NodeSettings {
             names = "--demo-pages",
             paramLabel = "URL",
             split = ",",
-            description = "The addresses of all nodes of a demonstration: their pages may ask this node at once.")
+            description = "The URLs of all nodes of a demonstration, so that their pages may call this node from"
+                    + " the start.")
     List<URI> demoPages = List.of();
 
     @Option(
@@ -121,7 +129,7 @@ public final class NodeSettings {
             paramLabel = "ZONE",
             converter = Zone.class,
             defaultValue = "America/Sao_Paulo",
-            description = "The time zone of dates; ${DEFAULT-VALUE} unless set.")
+            description = "The time zone in which sales are dated. Default: ${DEFAULT-VALUE}.")
     ZoneId zone;
 
     @Option(
@@ -129,7 +137,7 @@ public final class NodeSettings {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "8h",
-            description = "How long a login lasts; ${DEFAULT-VALUE} unless set.")
+            description = "How long a login lasts. Default: ${DEFAULT-VALUE}.")
     Duration sessionTtl;
 
     @Option(
@@ -137,8 +145,8 @@ public final class NodeSettings {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             defaultValue = "10s",
-            description =
-                    "A node whose wall clock differs by more from the cluster's median clock says so, and uses that; ${DEFAULT-VALUE} unless set.")
+            description = "If this node's clock differs from the cluster's median clock by more than this,"
+                    + " the node logs a warning and uses the median. Default: ${DEFAULT-VALUE}.")
     private Duration clockTolerance;
 
     @Option(names = "--check-digits", description = "Refuse new accounts whose CPF fails its check digits.")
@@ -148,7 +156,7 @@ public final class NodeSettings {
             names = "--cluster",
             paramLabel = "NAME",
             defaultValue = "sales",
-            description = "The name of the cluster; ${DEFAULT-VALUE} unless set.")
+            description = "The name of the cluster. Default: ${DEFAULT-VALUE}.")
     String cluster;
 
     @Option(
@@ -160,7 +168,7 @@ public final class NodeSettings {
     @Option(
             names = "--safety",
             defaultValue = "TOKENS",
-            description = "TOKENS (the default) or LEASED; the log is safe with both.")
+            description = "The election's safety level: TOKENS (the default) or LEASED. Sales are safe with both.")
     private Safety safety;
 
     @Mixin
@@ -170,8 +178,9 @@ public final class NodeSettings {
             names = "--preemption",
             paramLabel = "POLICY",
             converter = PreemptionConverter.class,
-            description = "When the principal takes over again: sticky, manual or after-stable:TIME;"
-                    + " after-stable:3s unless set, or twice a longer --timeout or --lease.")
+            description = "When the principal (the preferred coordinator) takes leadership back: sticky, manual or"
+                    + " after-stable:TIME. Default: after-stable with 3s, or with twice --timeout or --lease"
+                    + " if that is longer.")
     private Preemption preemption;
 
     @Mixin
@@ -186,8 +195,8 @@ public final class NodeSettings {
     @Option(
             names = "--trace",
             paramLabel = "FILE",
-            description = "Also write every event of the election, with its effects, to this file, in at most"
-                    + " 3 files of 20 MB; regente sim view shows those of all nodes together.")
+            description = "Write every election event and its effects to this file, rotated over at most 3 files"
+                    + " of 20 MB. View the traces of all nodes together with regente sim view.")
     Path trace;
 
     /** The settings of the replicated log. They have no option; only tests change them, to compact the log early. */
@@ -216,32 +225,32 @@ public final class NodeSettings {
         http.checkHostName();
         rejectIf(
                 store != null && !store.startsWith("jdbc:postgresql:"),
-                "--store is a URL like jdbc:postgresql://db.example/sales?user=sales");
+                "--store must be a URL like jdbc:postgresql://db.example/sales?user=sales");
         rejectIf(
                 safety == Safety.CLASSIC,
-                "--safety classic has no tokens, and without them two coordinators could both record sales");
+                "--safety classic is not supported, because without fencing tokens two coordinators"
+                        + " could both record sales. Use tokens or leased");
         boolean encrypted = http.tls().isPresent();
         rejectIf(
                 demoControls && !http.isLocalOnly(),
-                "--demo-controls let anybody stop nodes: use them with --http on a loopback address only, and without"
-                        + " an --advertise that leads other machines there");
+                "--demo-controls lets anybody stop nodes, so --http and --advertise must be loopback" + " addresses");
         rejectIf(
                 demoData && !(http.isLocalOnly() && http.proxies.isEmpty()),
-                "--demo-data creates a manager whose password is public: use it with --http on a loopback address only,"
-                        + " without --proxies, and without an --advertise that leads other machines there; create a real manager with"
-                        + " init-manager");
+                "--demo-data creates a manager whose password is public, so --http and --advertise"
+                        + " must be loopback addresses, and --proxies is not allowed. To create a real"
+                        + " manager, use init-manager");
         List<URI> demoAddresses = new ArrayList<>(demoPages);
         Optional.ofNullable(demoAddress).ifPresent(demoAddresses::add);
         for (URI address : demoAddresses) {
             rejectIf(
                     !demoControls || !isOnThisMachine(address),
-                    "--demo-address and --demo-pages are for --demo-controls and begin with http://127.0.0.1:PORT, not "
-                            + address);
+                    "--demo-address and --demo-pages require --demo-controls, and must begin with"
+                            + " http://127.0.0.1:PORT; got " + address);
         }
         http.checkReachability(encrypted, security.insecure());
         rejectIf(
                 sessionTtl.compareTo(Duration.ofMinutes(1)) < 0 || sessionTtl.compareTo(Duration.ofDays(30)) > 0,
-                "--session-ttl is 1m to 720h");
+                "--session-ttl must be between 1m and 720h");
         http.limits();
     }
 

@@ -22,21 +22,29 @@ import picocli.CommandLine.Option;
             "Starts a new cluster from a backup. Run it once for each node, with the same file and an empty or new"
                     + " data directory. Do not use it for one node of a running cluster."
         },
-        footer = {"", "Exit codes: 0 restored, 1 not restored, 2 the command line is wrong."})
+        footer = {"", "Exit codes: 0 restored, 1 restore failed, 2 invalid command line."})
 final class RestoreCommand extends DataFileCommand {
-    @Option(names = "--from", required = true, paramLabel = "FILE", description = "What backup wrote.")
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "FILE",
+            description = "The backup file that regente server backup wrote.")
     private Path from;
 
-    @Option(names = "--data", required = true, paramLabel = "DIR", description = "The node's new directory.")
+    @Option(
+            names = "--data",
+            required = true,
+            paramLabel = "DIR",
+            description = "The node's data directory, which must be new or empty.")
     private Path data;
 
-    @Option(names = "--id", required = true, paramLabel = "N", description = "The number of the node.")
+    @Option(names = "--id", required = true, paramLabel = "N", description = "The node's id.")
     private int id;
 
     @Override
     public Integer call() {
         if (id < 1) {
-            return usageError("--id is the number of a node, from 1");
+            return usageError("--id must be 1 or more, but was " + id);
         }
         Optional<String> unreadable = unreadableReason(from);
         if (unreadable.isPresent()) {
@@ -44,15 +52,15 @@ final class RestoreCommand extends DataFileCommand {
         }
         try {
             if (isInUse(data)) {
-                return usageError(data + " is not an empty directory: a restored node begins with one of its own");
+                return usageError(data + " is not an empty directory; restore into a new or empty one");
             }
         } catch (IOException e) {
-            return failure("cannot look into " + data + ": " + DatabaseException.reason(e));
+            return failure("cannot list the directory " + data + ": " + DatabaseException.reason(e));
         }
         try {
             List<String> faults = StateCopy.verify(from);
             if (!faults.isEmpty()) {
-                return failure(from + " is not whole: " + faults.get(0));
+                return failure(from + " failed verification and was not restored: " + faults.get(0));
             }
             return restore();
         } catch (DatabaseException e) {
@@ -86,11 +94,11 @@ final class RestoreCommand extends DataFileCommand {
             Position end = StateCopy.adopt(part, "n" + id);
             PrivateFiles.giveToOwnerOfDirectory(part);
             Files.move(part, data.resolve("sales.db"), StandardCopyOption.ATOMIC_MOVE);
-            return printResult("node " + id + " begins with the state up to entry " + end.index()
+            return printResult("Restored node " + id + " up to log entry " + end.index()
                     + (members.peers().isEmpty()
                             ? ""
-                            : "; the members were changed before this backup: on the same machines, give all nodes --peers "
-                                    + members.peers()));
+                            : ". The membership was changed before this backup. If you restore on the"
+                                    + " same machines, start all nodes with --peers " + members.peers()));
         } catch (DatabaseException | IllegalArgumentException e) {
             return failure(e.getMessage() + cleanUp(part, existed));
         } catch (IOException e) {

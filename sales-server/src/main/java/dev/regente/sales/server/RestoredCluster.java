@@ -64,8 +64,8 @@ record RestoredCluster(String peers, Set<Integer> removed) {
         if (lines.size() != 2
                 || !lines.get(0).startsWith("peers ")
                 || !lines.get(1).matches("removed( [0-9]{1,9})*")) {
-            throw new IllegalArgumentException("the members of the backup, in the file '" + FILE
-                    + "' of the data directory, are damaged: empty that file, and give the members with --peers");
+            throw new IllegalArgumentException("the backup's member list in the file '" + FILE
+                    + "' in the data directory is damaged. Empty that file, and set the members with" + " --peers");
         }
         return new RestoredCluster(
                 lines.get(0).substring("peers ".length()),
@@ -117,22 +117,20 @@ record RestoredCluster(String peers, Set<Integer> removed) {
             return Optional.empty();
         }
         if (overridesPeers(options)) {
-            return Optional.of(
-                    "--peers names a voter that was removed before the backup, so this node takes the members"
-                            + " of the backup. Give all nodes --peers " + peers
-                            + "; if you mean the options as they are, empty "
-                            + data.resolve(FILE) + " on all nodes");
+            return Optional.of("--peers names a voter that was removed before the backup, so this node uses the"
+                    + " backup's members instead. Start all nodes with --peers " + peers
+                    + ". If your --peers is intended, empty the file "
+                    + data.resolve(FILE) + " on all nodes");
         }
         boolean isObserverByMistake = !options.roster().votes(options.self())
                 && Stream.of(peers.split(","))
                         .anyMatch(
                                 each -> each.startsWith(options.self().number() + "=") && !each.contains("/observer"));
         return isObserverByMistake
-                ? Optional.of(
-                        "--peers lists this node as an observer, but it had a vote at the time of the backup. Start"
-                                + " all nodes with --peers " + peers + ", or give the command: regente server add "
-                                + options.self().number() + "="
-                                + options.addresses().get(options.self()))
+                ? Optional.of("--peers lists this node as an observer, but it was a voter at the time of"
+                        + " the backup. Start all nodes with --peers " + peers + ", or run: regente server add "
+                        + options.self().number() + "="
+                        + options.addresses().get(options.self()))
                 : Optional.empty();
     }
 }

@@ -117,11 +117,11 @@ public final class SalesNode implements AutoCloseable {
         if (!settings.skipWarmUp && !WARMED_UP.getAndSet(true)) {
             checkBeforeWarmUp(settings, election);
             LOG.info(
-                    "{} warms up for some seconds, so that its first fail-over is quick",
+                    "{} is warming up the JVM for a few seconds, so that its first failover is fast",
                     election.config().self());
             ServerWarmUp.run(settings.zone);
         }
-        LOG.info("{} starts, with its data in {}", election.config().self(), settings.data);
+        LOG.info("{} is starting with the data directory {}", election.config().self(), settings.data);
         RestoredCluster.read(settings.data)
                 .flatMap(restored -> restored.peersWarning(settings.options(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
@@ -137,10 +137,10 @@ public final class SalesNode implements AutoCloseable {
     private static void warnIfOpenToOthers(Path data) {
         try {
             if (PrivateFiles.isOpenToOthers(data)) {
-                LOG.warn("every user of this machine can read the data in {}: run chmod o-rwx {}", data, data);
+                LOG.warn("Every user of this machine can read the data in {}. Run: chmod o-rwx {}", data, data);
             }
         } catch (IOException e) {
-            LOG.debug("cannot read the permissions of {}", data, e);
+            LOG.debug("Cannot read the permissions of {}", data, e);
         }
     }
 
@@ -169,7 +169,7 @@ public final class SalesNode implements AutoCloseable {
         return new StartException(
                 "cannot listen on --http " + settings.http.address.host() + ":" + settings.http.address.port() + " ("
                         + reason.getMessage()
-                        + "): is another program using the port? Is it an address of this machine?",
+                        + "). Check that the port is free and that the address belongs to this machine",
                 e);
     }
 
@@ -363,7 +363,7 @@ public final class SalesNode implements AutoCloseable {
             try {
                 parts.pop().close();
             } catch (Exception e) {
-                LOG.warn("while stopping: {}", e.getMessage());
+                LOG.warn("Error during shutdown: {}", e.getMessage());
             }
         }
     }
@@ -375,9 +375,9 @@ public final class SalesNode implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (TimeoutException e) {
-                LOG.info("no node took the lead over within {} s", HAND_OFF_SECONDS);
+                LOG.info("No node took over leadership within {} s. Shutting down anyway", HAND_OFF_SECONDS);
             } catch (ExecutionException e) {
-                LOG.info("nobody took the lead over: {}", e.getMessage());
+                LOG.info("Could not transfer leadership ({}). Shutting down anyway", e.getMessage());
             }
         }
     }

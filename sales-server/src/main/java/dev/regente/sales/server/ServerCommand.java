@@ -18,9 +18,10 @@ import picocli.CommandLine.Spec;
         subcommands = {InitManagerCommand.class, BackupCommand.class, RestoreCommand.class, VerifyCommand.class},
         footer = {
             "",
-            "The machines of a running cluster: regente server members --help (also add, remove, move)",
-            "Exit codes: 1 the node had to give up, or cannot start at this moment: start it again;",
-            "2 it cannot start until somebody changes the command line, the configuration or the data;",
+            "To list or change the members of a running cluster: regente server members --help (also"
+                    + " add, remove, move)",
+            "Exit codes: 1 the node failed or cannot start at the moment, and a restart may help;",
+            "2 the node cannot start until the command line, the configuration or the data is corrected;",
             "130 or 143 when stopped by Ctrl-C or a signal.",
             "Example: regente server --id 1 --peers 1=127.0.0.1:7101,2=127.0.0.1:7102,3=127.0.0.1:7103 \\",
             "             --http 127.0.0.1:8101 --data data/n1 --demo-data"
@@ -54,7 +55,7 @@ public final class ServerCommand implements Callable<Integer> {
         out.println("node " + settings.id + " is ready: " + settings.http.url(node.httpPort()));
         out.flush();
         String reason = node.failure().join();
-        printError("node " + settings.id + " stops: " + reason);
+        printError("node " + settings.id + " is exiting: " + reason);
         node.close();
         return 1;
     }

@@ -94,7 +94,7 @@ final class ServerWarmUp implements AutoCloseable {
             Thread.currentThread().interrupt();
             return false;
         }
-        LOG.info("the rehearsal was cut short: {}; the first requests will take longer", reason);
+        LOG.info("The JVM warm-up stopped early ({}). The first requests may be slower", reason);
         return false;
     }
 
@@ -206,7 +206,7 @@ final class ServerWarmUp implements AutoCloseable {
         String body = "{\"cpf\":\"" + cpf + "\",\"password\":\"" + DemoData.PASSWORD + "\"}";
         Matcher token = TOKEN.matcher(send(coordinator(), "POST", "/api/session", "", body));
         if (!token.find()) {
-            throw new IOException("there is no token in the answer to a login");
+            throw new IOException("the login response contained no token");
         }
         return token.group(1);
     }
@@ -225,7 +225,7 @@ final class ServerWarmUp implements AutoCloseable {
             return send(coordinator(), method, path, token, body);
         }
         if (answer.statusCode() / 100 != 2) {
-            throw new IOException(path + " answered " + answer.statusCode());
+            throw new IOException(path + " returned HTTP status " + answer.statusCode());
         }
         return answer.body();
     }
@@ -233,7 +233,7 @@ final class ServerWarmUp implements AutoCloseable {
     @Override
     public void close() {
         // Mark the nodes as failed, so that they skip the leadership transfer of a graceful shutdown.
-        nodes.forEach(node -> node.failure().complete("the rehearsal is over"));
+        nodes.forEach(node -> node.failure().complete("the warm-up is over"));
         nodes.forEach(SalesNode::close);
     }
 

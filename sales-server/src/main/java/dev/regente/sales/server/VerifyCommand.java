@@ -13,14 +13,14 @@ import picocli.CommandLine.Option;
 @Command(
         name = "verify",
         header = "Checks a node's data, or a backup.",
-        description = "Checks a node's state, or a copy of one: the file's structure, and totals against sales.",
-        footer = {"", "Exit codes: 0 all is well, 1 it is not, 2 the command line is wrong."})
+        description = "Checks a node's database or a backup for corruption, and compares its totals with its sales.",
+        footer = {"", "Exit codes: 0 no problem found, 1 a problem was found, 2 invalid command line."})
 final class VerifyCommand extends DataFileCommand {
     @Option(
             names = "--file",
             required = true,
             paramLabel = "FILE",
-            description = "The copy that backup wrote, or the sales.db of a node that is stopped.")
+            description = "A backup file, or the sales.db of a stopped node.")
     private Path file;
 
     @Override
@@ -32,8 +32,8 @@ final class VerifyCommand extends DataFileCommand {
         try {
             List<String> faults = StateCopy.verify(file);
             if (faults.isEmpty()) {
-                return printResult(
-                        "well, up to entry " + StateCopy.position(file).index());
+                return printResult("No problems found. The file contains the log up to entry "
+                        + StateCopy.position(file).index());
             }
             faults.forEach(this::failure);
             return ExitCode.SOFTWARE;

@@ -283,7 +283,7 @@ class SalesDatabaseTest {
     void unknownEntryIsRejectedNotSkipped() {
         assertThatThrownBy(() -> database.apply(List.of(new SalesDatabase.CommittedEntry(1, Value.of(new byte[] {9})))))
                 .isInstanceOf(DatabaseException.class)
-                .hasMessageContaining("if a newer program wrote it");
+                .hasMessageContaining("if a newer release wrote it");
         assertThat(database.applied()).isZero();
     }
 
@@ -337,7 +337,7 @@ class SalesDatabaseTest {
         assertThat(StateCopy.verify(file))
                 .singleElement()
                 .asString()
-                .startsWith("it is damaged, or not the state of a sales server")
+                .startsWith("the file is damaged or is not a sales database")
                 .doesNotContain("stop the node");
     }
 
@@ -388,7 +388,7 @@ class SalesDatabaseTest {
                         entry(4, new Command.VoidSale("a", new Sale.Voiding(LUCAS, reason, 1))))))
                 .isInstanceOf(DatabaseException.class)
                 .hasMessageContaining("SQLITE_FULL")
-                .hasMessageContaining("make room on the disk");
+                .hasMessageContaining("free up disk space");
         assertThat(database.applied()).isEqualTo(2);
         assertThat((boolean) database.read(view -> view.sale("a").isPresent())).isFalse();
     }
@@ -401,7 +401,8 @@ class SalesDatabaseTest {
                 var statement = connection.createStatement()) {
             statement.execute("PRAGMA user_version = 99");
         }
-        assertThatThrownBy(() -> SalesDatabase.open(file, "n1")).hasMessageContaining("newer program (schema 99");
+        assertThatThrownBy(() -> SalesDatabase.open(file, "n1"))
+                .hasMessageContaining("newer release (schema version 99");
         Files.delete(file);
         open();
     }

@@ -89,11 +89,12 @@ class CommandCodecTest {
 
     @Test
     void unknownOrMalformedCommandIsRejected() {
-        assertRejected(Value.rec("close-session").with("v", 4).with("token", Value.of(new byte[1])), "layout 4");
-        assertRejected(Value.rec("dance").with("v", 1), "no command is called dance");
+        assertRejected(
+                Value.rec("close-session").with("v", 4).with("token", Value.of(new byte[1])), "format version 4");
+        assertRejected(Value.rec("dance").with("v", 1), "unknown command dance");
         assertRejected(Value.rec("close-session").with("v", 1), "no field token");
-        assertRejected(Value.rec("close-session").with("v", 1).with("token", "text"), "wrong kind");
-        assertRejected(Value.of(1), "not a record");
+        assertRejected(Value.rec("close-session").with("v", 1).with("token", "text"), "wrong type");
+        assertRejected(Value.of(1), "expected a record");
         assertThatThrownBy(() -> CommandCodec.decode(Value.of(new byte[] {9})))
                 .isInstanceOf(IllegalArgumentException.class);
     }

@@ -15,7 +15,7 @@ class CpfTest {
     void cpfWithoutElevenDigitsIsRejected(String text) {
         assertThatThrownBy(() -> Cpf.parse(text))
                 .isInstanceOf(InvalidInput.class)
-                .hasMessage("a CPF is exactly 11 digits");
+                .hasMessage("a CPF must have exactly 11 digits");
     }
 
     @ParameterizedTest

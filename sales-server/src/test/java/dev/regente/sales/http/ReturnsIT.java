@@ -110,7 +110,7 @@ class ReturnsIT {
                 + " \"a\"}";
         assertThat(server.post("/api/sales", server.logIn(HttpFixture.ANA), body)
                         .detail())
-                .contains("at most 123.45");
+                .contains("only 123.45");
         Answer other = server.post("/api/sales", server.logIn(HttpFixture.JOAO), body);
         assertThat(other.reason()).isEqualTo("return-too-large");
         assertThat(other.json().toString()).doesNotContain("123");

@@ -93,7 +93,7 @@ class SalesHttpIT {
 
     private static void assertUnpairedSurrogateRejected(Answer answer, String field) {
         assertProblem(answer, 400, "half-a-character", "not-done");
-        assertThat(answer.detail()).contains("the field " + field + " has half of a character");
+        assertThat(answer.detail()).contains("the field " + field + " contains an incomplete Unicode character");
     }
 
     // ---- sessions
@@ -367,7 +367,7 @@ class SalesHttpIT {
         String plain = sale("a", "martins-1", "1");
         Answer deep = server.post("/api/sales", ana, "[".repeat(9) + "]".repeat(9));
         assertProblem(deep, 400, "json-limit", "not-done");
-        assertThat(deep.detail()).contains("at most 8 deep");
+        assertThat(deep.detail()).contains("at most 8 levels deep");
         Answer number = server.post("/api/sales", ana, plain.replace("\"1\"", "1".repeat(41)));
         assertProblem(number, 400, "json-limit", "not-done");
         assertThat(number.detail()).contains("at most 40 digits");

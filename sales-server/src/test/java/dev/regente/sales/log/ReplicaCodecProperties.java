@@ -49,7 +49,7 @@ class ReplicaCodecProperties {
             assertThat(codec.decode(bytes)).isNotNull();
             return true;
         } catch (MalformedMessage e) {
-            assertThat(e).hasMessageStartingWith("no replica message");
+            assertThat(e).hasMessageStartingWith("malformed replication message");
             return false;
         }
     }

@@ -145,7 +145,7 @@ class ReplicatedLogTest {
         log.onReplica(new ReplicaNotice.Eligible(false, "disk-slow"));
         assertThat(failure).isNotDone();
         log.onReplica(new ReplicaNotice.Eligible(false, "cannot-write"));
-        assertThat(failure).isCompletedWithValueMatching(reason -> reason.contains("refused a write"));
+        assertThat(failure).isCompletedWithValueMatching(reason -> reason.contains("cannot write the log to disk"));
     }
 
     @Test
@@ -166,7 +166,7 @@ class ReplicatedLogTest {
         log.onReplica(new ReplicaNotice.RequestRefused(1, true, "not-serving"));
         log.onReplica(new ReplicaNotice.RequestRefused(2, false, "lead-ended"));
         assertThat(cause(first::join).surelyNotDone()).isTrue();
-        assertThat(cause(first::join)).hasMessage("not serving");
+        assertThat(cause(first::join)).hasMessage("this node is not the coordinator");
         assertThat(cause(second::join).surelyNotDone()).isFalse();
     }
 

@@ -42,7 +42,7 @@ class NodeSettingsTest {
             assertThatThrownBy(() -> settings(options + " " + option))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageStartingWith(option + " ")
-                    .hasMessageContaining("loopback address only");
+                    .hasMessageContaining("must be loopback addresses");
         }
         assertThat(settings(LOCAL + option).accountRules().sampleLogins()).isTrue();
         assertThat(settings(LOCAL + "--advertise http://localhost:8101 " + option)
@@ -67,9 +67,9 @@ class NodeSettingsTest {
     /** Docker gives containers names with underscores. They resolve, but no URL can contain them. */
     @ParameterizedTest
     @CsvSource({
-        "--http sales_1:8101, --http sales_1 has characters",
-        "--http sales-1_a.example:8101, --http sales-1_a.example has characters",
-        "--http 127.0.0.1:8101 --advertise http://sales_1:8101, --advertise http://sales_1:8101 is no address like",
+        "--http sales_1:8101, --http sales_1 contains characters",
+        "--http sales-1_a.example:8101, --http sales-1_a.example contains characters",
+        "--http 127.0.0.1:8101 --advertise http://sales_1:8101, --advertise http://sales_1:8101 is not a URL like",
         "--http 127.0.0.1:8101 --advertise https://sales_1:8101, only letters"
     })
     void hostThatNoUrlCanNameIsRejected(String address, String reason) {
@@ -88,7 +88,7 @@ class NodeSettingsTest {
     @Test
     void sampleDataIsNotServedThroughProxies() {
         assertThatThrownBy(() -> settings(LOCAL + "--demo-data --proxies 127.0.0.1"))
-                .hasMessageContaining("without --proxies");
+                .hasMessageContaining("--proxies is not allowed");
     }
 
     @Test

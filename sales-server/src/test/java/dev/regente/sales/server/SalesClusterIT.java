@@ -286,7 +286,7 @@ class SalesClusterIT {
             cluster.decide(CommandCodec.encode(batch("b-" + i)));
         }
         cluster.start(2);
-        await("it says that it cannot lead", () -> explanation(2).contains("its database still takes in"));
+        await("it says that it cannot lead", () -> explanation(2).contains("its database is still catching up"));
         await("it could again", () -> !explanation(2).contains("its database"));
         assertThat(countSales(2)).isEqualTo(before + BATCHES * 1_000);
     }

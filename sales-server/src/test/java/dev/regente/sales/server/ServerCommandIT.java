@@ -78,14 +78,14 @@ class ServerCommandIT {
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --timeout 100ms --heartbeat 90ms | at least twice",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --session-ttl 1s | --session-ttl",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --preemption now | after-stable:3s",
-                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --safety classic | no tokens",
+                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --safety classic | without fencing tokens",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 0.0.0.0:8101 --data d | --https-cert",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --advertise http://192.0.2.1:8101 | --insecure",
-                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --advertise sales:8101 | is no address like http://",
-                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --https-cert c.pem | --https-key for PEM",
+                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --advertise sales:8101 | is not a URL like http://",
+                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --https-cert c.pem | --https-key (for PEM)",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --https-key c.pem | HTTPS needs --https-cert",
-                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --demo-pages http://127.0.0.1:1 | are for --demo-controls",
-                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --demo-controls --demo-address http://sales.example/ | begin with http://127.0.0.1:PORT, not http://sales.example/",
+                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --demo-pages http://127.0.0.1:1 | require --demo-controls",
+                "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --demo-controls --demo-address http://sales.example/ | begin with http://127.0.0.1:PORT; got http://sales.example/",
                 "--id 1 --peers 1=127.0.0.1:7101 --http 127.0.0.1:0 --data d --limit-login 5 | --limit-login: '5' is not a rate",
             })
     void invalidCommandLineIsRejected(String args, String reason) {
@@ -256,7 +256,7 @@ class ServerCommandIT {
         Path data = dir.resolve("n0");
         assertThat(run("restore", "--from", backup.toString(), "--data", data.toString(), "--id", "0"))
                 .isEqualTo(2);
-        assertOneLine("--id is the number of a node");
+        assertOneLine("--id must be 1 or more, but was 0");
         assertThat(data).doesNotExist();
     }
 

@@ -63,8 +63,9 @@ public record OriginPolicy(RouteContext services) {
         throw Problem.of(
                 403,
                 "foreign-origin",
-                "a page of " + origin + " may change nothing here; if it is this server's own, start the nodes with"
-                        + " --advertise and that address");
+                "requests from pages at " + origin
+                        + " may not change data on this server. If that is this server's public address, start"
+                        + " the nodes with it as --advertise");
     }
 
     /** Refuses other host names, which protects the demo controls against DNS rebinding. */
@@ -73,7 +74,7 @@ public record OriginPolicy(RouteContext services) {
             throw Problem.of(
                     403,
                     "foreign-host",
-                    "a demonstration answers on this machine only: use http://127.0.0.1, not " + host);
+                    "a demonstration accepts only local addresses: use http://127.0.0.1, not " + host);
         }
     }
 

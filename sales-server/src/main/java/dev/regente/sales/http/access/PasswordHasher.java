@@ -48,7 +48,7 @@ public final class PasswordHasher implements AutoCloseable {
         if (bytes < MIN_BYTES || bytes > MAX_BYTES) {
             throw new InvalidInput(
                     "password",
-                    "a password has " + MIN_BYTES + " to " + MAX_BYTES
+                    "a password must have " + MIN_BYTES + " to " + MAX_BYTES
                             + " characters; a letter with an accent counts as two");
         }
     }
@@ -90,7 +90,7 @@ public final class PasswordHasher implements AutoCloseable {
             return CompletableFuture.supplyAsync(work, threads);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(
-                    Problem.retryLater(429, "busy", 2, "too many people log in at this moment; try again shortly"));
+                    Problem.retryLater(429, "busy", 2, "too many logins are in progress; try again shortly"));
         }
     }
 

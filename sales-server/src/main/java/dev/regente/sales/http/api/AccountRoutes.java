@@ -64,8 +64,9 @@ public final class AccountRoutes {
                         throw Problem.of(
                                 403,
                                 "sample-password",
-                                "the password of the sample users is public, and other machines reach this server: set"
-                                        + " another one, as a manager or at a node that only its own machine reaches");
+                                "the sample users' password is public, so it is refused on a server"
+                                        + " that other machines can reach. Ask a manager to set a new"
+                                        + " password, or change it on a node that listens only on loopback");
                     }
                     return route.answer(exchange);
                 };
@@ -190,7 +191,7 @@ public final class AccountRoutes {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
         String next = JsonBody.of(exchange, "password").text("password");
         PasswordHasher.check(next);
-        return api.authenticateManager(exchange, "sets the password of another").thenCompose(caller -> {
+        return api.authenticateManager(exchange, "set another user's password").thenCompose(caller -> {
             checkExists(cpf);
             return setPassword(cpf, next, caller.cpf(), Optional.empty());
         });
@@ -217,7 +218,7 @@ public final class AccountRoutes {
         JsonBody body = JsonBody.of(exchange, "cpf", "name", "birthYear", "password", "role");
         Cpf cpf = Cpf.parse(body.text("cpf"));
         if (services.accounts().checkDigits() && !cpf.hasValidCheckDigits()) {
-            throw Problem.of(400, "bad-cpf", "the check digits of this CPF do not fit; is it typed correctly?");
+            throw Problem.of(400, "bad-cpf", "the check digits of this CPF are wrong; check it for typing errors");
         }
         String name = InputValidation.name("name", body.text("name"));
         int birthYear = InputValidation.birthYear(body.number("birthYear"), services.today());
@@ -241,13 +242,15 @@ public final class AccountRoutes {
         boolean open = services.accounts().openRegistration();
         if (role == Role.SELLER && exchange.header("Authorization") == null) {
             if (!open) {
-                throw Problem.of(403, "registration-closed", "only managers open accounts here; ask one of them");
+                throw Problem.of(
+                        403, "registration-closed", "only managers may create accounts on this server; ask a manager");
             }
             return CompletableFuture.completedFuture(Optional.empty());
         }
         return (role == Role.MANAGER || !open
                         ? api.authenticateManager(
-                                exchange, role == Role.MANAGER ? "creates a manager's account" : "opens accounts here")
+                                exchange,
+                                role == Role.MANAGER ? "create a manager's account" : "create accounts on this server")
                         : api.authenticate(exchange))
                 .thenApply(caller -> Optional.of(caller.cpf()));
     }
@@ -258,7 +261,7 @@ public final class AccountRoutes {
      */
     public CompletionStage<Reply> close(Exchange exchange) {
         Cpf cpf = Cpf.parse(exchange.pathParam("cpf"));
-        return api.authenticateManager(exchange, "closes an account")
+        return api.authenticateManager(exchange, "close an account")
                 .thenCompose(caller -> {
                     checkExists(cpf);
                     return api.submit(
@@ -275,6 +278,6 @@ public final class AccountRoutes {
                 .map(Role::parse)
                 .orElse(Role.SELLER);
         return api.readAsManager(
-                exchange, "lists the accounts", view -> Reply.ok(Json.list("users", view.users(role), Json::user)));
+                exchange, "list the accounts", view -> Reply.ok(Json.list("users", view.users(role), Json::user)));
     }
 }

@@ -64,7 +64,10 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             api.checkReadableByAll(batch);
             Value.Bytes payload = CommandCodec.encode(batch);
             if (payload.length() > SalesLog.MAX_PAYLOAD_BYTES) {
-                throw Problem.of(413, "too-large", "the batch has too many long texts: send it as two");
+                throw Problem.of(
+                        413,
+                        "too-large",
+                        "the batch is too large because of its long texts; split it into two batches");
             }
             return api.submit(payload).thenApply(BatchRoutes::reply);
         });
@@ -74,7 +77,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
     private void checkMayAddTo(String importId, Caller caller) {
         services.database()
                 .read(view -> view.imported(importId))
-                .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "adds to the imports of others"));
+                .ifPresent(found -> caller.requireOwnerOrManager(found.by(), "add to another user's import"));
     }
 
     private static Reply reply(Decision decision) {
@@ -87,7 +90,10 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                     .forEach(fault -> faults.add(
                             fault(fault.place(), fault.sale(), fault.reason().word(), fault.detail())));
             throw Problem.withFaults(
-                    409, "batch-declined", faults, "nothing was recorded: see faults for the sales that cannot be");
+                    409,
+                    "batch-declined",
+                    faults,
+                    "nothing was recorded, because some sales were declined; the field faults lists them");
         }
         Decision.BatchRecorded recorded = (Decision.BatchRecorded) decision;
         return Reply.recorded(recorded.repeat(), json(recorded.id(), recorded.recorded(), recorded.repeated()));
@@ -109,7 +115,11 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
             }
         }
         if (!faults.isEmpty()) {
-            throw Problem.withFaults(400, "bad-batch", faults, "nothing was recorded: see faults for what is wrong");
+            throw Problem.withFaults(
+                    400,
+                    "bad-batch",
+                    faults,
+                    "nothing was recorded, because some sales are invalid; the field faults lists them");
         }
         return new Command.RecordBatch(id, contentHash(sales), sales, today, caller.cpf(), api.now(), source);
     }
@@ -176,7 +186,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         QueryParameters.of(exchange);
         return api.readAsManager(
                 exchange,
-                "sees the imports",
+                "list the imports",
                 view -> Reply.ok(Json.list("imports", view.imports(MAX_IMPORTS), BatchRoutes::json)));
     }
 
@@ -186,7 +196,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         return api.read(exchange, (view, caller) -> {
             var found =
                     view.imported(id).orElseThrow(() -> Problem.of(404, "unknown-import", "there is no such import"));
-            caller.requireOwnerOrManager(found.by(), "sees the imports of others");
+            caller.requireOwnerOrManager(found.by(), "see another user's import");
             return Reply.ok(json(new SalesView.ImportTotal(found, view.ofImport(id))));
         });
     }
@@ -205,7 +215,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         boolean alike = JsonBody.of(exchange, "reason", "alike").flag("alike");
         return api.readAsManager(
                         exchange,
-                        "changes a whole import",
+                        "void or restore an import",
                         view -> !alike
                                 && view.imported(id)
                                         .flatMap(SalesState.Import::voided)
@@ -216,7 +226,8 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
                         throw Problem.of(
                                 409,
                                 "recorded-again",
-                                "the same sales were imported again after they had been voided: they would count twice");
+                                "these sales were imported again after they had been voided, so"
+                                        + " restoring them would count them twice");
                     }
                     return changeImport(exchange, Command.RestoreImport::new);
                 });
@@ -226,7 +237,7 @@ public record BatchRoutes(RouteContext services, SalesGateway api) {
         String id = InputValidation.id("id", exchange.pathParam("id"));
         String reason =
                 InputValidation.reason(JsonBody.of(exchange, "reason", "alike").text("reason"));
-        return api.authenticateManager(exchange, "changes a whole import")
+        return api.authenticateManager(exchange, "void or restore an import")
                 .thenCompose(caller -> api.submit(
                         command.apply(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
                         Decision.ImportChanged.class))

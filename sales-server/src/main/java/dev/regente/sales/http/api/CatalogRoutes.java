@@ -29,7 +29,7 @@ public record CatalogRoutes(SalesGateway api) {
     public CompletionStage<Reply> addChain(Exchange exchange) {
         JsonBody body = JsonBody.of(exchange, "id", "name");
         Chain chain = new Chain(id(body), InputValidation.name("name", body.text("name")));
-        return api.authenticateManager(exchange, "adds a chain")
+        return api.authenticateManager(exchange, "add a chain")
                 .thenCompose(caller ->
                         api.submit(new Command.AddChain(chain, caller.cpf(), api.now()), Decision.ChainAdded.class))
                 .thenApply(added -> Reply.recorded(added.repeat(), Json.chain(added.chain())));
@@ -43,7 +43,7 @@ public record CatalogRoutes(SalesGateway api) {
                 InputValidation.name("name", body.text("name")),
                 InputValidation.cnpj(body.text("cnpj")),
                 InputValidation.id("chain", body.text("chain")));
-        return api.authenticateManager(exchange, "adds a store")
+        return api.authenticateManager(exchange, "add a store")
                 .thenCompose(caller ->
                         api.submit(new Command.AddStore(store, caller.cpf(), api.now()), Decision.StoreAdded.class))
                 .thenApply(added -> Reply.recorded(added.repeat(), Json.store(added.store())));

@@ -161,7 +161,8 @@ public final class ImportRoutes {
                     .forEach(name -> newNames.put(name.getKey(), name.getValue().asText()));
         });
         if (newNames.size() > MAX_NEW_NAMES) {
-            throw Problem.of(400, "bad-columns", "columns names at most " + MAX_NEW_NAMES + " columns");
+            throw Problem.of(
+                    400, "bad-columns", "the parameter columns may name at most " + MAX_NEW_NAMES + " columns");
         }
         Answers answers = query.optional("answers").map(ImportRoutes::answers).orElse(Answers.NONE);
         try {
@@ -190,7 +191,7 @@ public final class ImportRoutes {
 
     private static BigDecimal total(String text) {
         return Money.parse(text, Money.Decimals.UNKNOWN)
-                .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total is an amount like 1234.50"));
+                .orElseThrow(() -> Problem.of(400, "bad-amount", "the parameter total must be an amount like 1234.50"));
     }
 
     private static Answers answers(String text) {
@@ -198,14 +199,15 @@ public final class ImportRoutes {
             List<String> texts = new ArrayList<>();
             JsonNode list = JsonBody.JSON.readTree(text);
             if (!list.isArray()) {
-                throw new IllegalArgumentException("it is no array");
+                throw new IllegalArgumentException("the value is not an array");
             }
             list.forEach(answer -> texts.add(answer.asText()));
             return Answers.NONE.and(texts);
         } catch (IOException e) {
             throw Problem.of(400, "bad-answers", "the parameter answers is not JSON");
         } catch (IllegalArgumentException e) {
-            throw Problem.of(400, "bad-answers", "the parameter answers is a JSON array of answers: " + e.getMessage());
+            throw Problem.of(
+                    400, "bad-answers", "the parameter answers must be a JSON array of answers: " + e.getMessage());
         }
     }
 

@@ -67,7 +67,8 @@ public final class ListRoutes {
         SalesCsv.Form form = query.optional("for").map(SalesCsv.Form::parse).orElse(SalesCsv.Form.PROGRAMS);
         CompletionStage<SaleFilter> visible = api.read(exchange, (view, caller) -> visibleTo(caller, filter));
         if (!exports.tryAcquire()) {
-            throw Problem.retryLater(429, "busy", 5, "two exports run already; try again when one is done");
+            throw Problem.retryLater(
+                    429, "busy", 5, "two exports are already running; try again when one has finished");
         }
         return visible.thenCompose(sales -> SalesCsv.write(exchange, database, sales, form, threads))
                 .whenComplete((any, failure) -> exports.release())
@@ -79,7 +80,7 @@ public final class ListRoutes {
         QueryParameters query = QueryParameters.of(exchange, "before", "limit");
         long before = query.number("before", 1, Long.MAX_VALUE, Long.MAX_VALUE);
         int limit = limit(query);
-        return api.readAsManager(exchange, "reads the audit trail", view -> {
+        return api.readAsManager(exchange, "read the audit trail", view -> {
             var lines = view.audit(before, limit);
             Long next = lines.size() < limit ? null : lines.get(limit - 1).index();
             return Reply.ok(Json.list("audit", lines, Json::audit).put("next", next));
@@ -90,7 +91,7 @@ public final class ListRoutes {
         if (caller.isManager()) {
             return filter;
         }
-        filter.seller().ifPresent(seller -> caller.requireOwnerOrManager(seller, "sees the sales of others"));
+        filter.seller().ifPresent(seller -> caller.requireOwnerOrManager(seller, "see the sales of other sellers"));
         return new SaleFilter(
                 filter.period(),
                 Optional.of(caller.cpf()),
@@ -117,7 +118,8 @@ public final class ListRoutes {
     private static SaleFilter.Cursor parseCursor(String cursor) {
         Matcher form = CURSOR.matcher(cursor);
         if (!form.matches()) {
-            throw Problem.of(400, "bad-after", "the parameter after is the value of next in the page before");
+            throw Problem.of(
+                    400, "bad-after", "the parameter after must be the value of the field next from the previous page");
         }
         return new SaleFilter.Cursor(InputValidation.date("after", form.group(1)), Long.parseLong(form.group(2)));
     }

@@ -44,7 +44,10 @@ public record ReportRoutes(SalesGateway api) {
                     .toList();
             if (given.size() > 1) {
                 throw Problem.of(
-                        400, "two-filters", "give one of seller, store and chain, or none for the whole network");
+                        400,
+                        "two-filters",
+                        "give at most one of the parameters seller, store and chain; without them"
+                                + " the report covers all sales");
             }
             return given.isEmpty()
                     ? new Subject(SalesView.Scope.NETWORK, "", query.period())
@@ -121,7 +124,10 @@ public record ReportRoutes(SalesGateway api) {
                     view.spans(subject.of(), subject.foundIn(view).id(), period, byMonth);
             if (found.size() > MAX_SPANS) {
                 throw Problem.of(
-                        400, "period-too-long", "more than " + MAX_SPANS + " lines: give a shorter period, or months");
+                        400,
+                        "period-too-long",
+                        "the report would have more than " + MAX_SPANS
+                                + " rows; choose a shorter period, or the report by month");
             }
             long count = 0;
             long cents = 0;
@@ -142,7 +148,7 @@ public record ReportRoutes(SalesGateway api) {
     }
 
     private CompletionStage<Reply> report(Exchange exchange, Function<SalesView, ObjectNode> query) {
-        return api.readAsManager(exchange, "asks for totals", view -> Reply.ok(query.apply(view)));
+        return api.readAsManager(exchange, "see reports", view -> Reply.ok(query.apply(view)));
     }
 
     /** Returns the key under which the totals of a seller, store or chain are stored. */

@@ -39,7 +39,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
         return api.authenticate(exchange)
                 .thenCompose(caller -> {
                     if (caller.user().role() != Role.SELLER) {
-                        throw Problem.of(403, "not-a-seller", "only a seller records sales");
+                        throw Problem.of(403, "not-a-seller", "only a seller may record sales");
                     }
                     LocalDate today = services.today();
                     Sale sale = parseSale(body, id, caller.cpf(), today);
@@ -58,7 +58,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
         String original = body.optionalText("original").orElse("");
         if (!original.isEmpty() && !returned) {
             throw new InvalidInput(
-                    "original", "only a return names the sale whose goods came back: say returned: true");
+                    "original", "the field original is allowed only for a return; also set returned: true");
         }
         return new Sale(
                 id,
@@ -95,7 +95,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
         return api.read(exchange, (view, caller) -> {
             Sale sale = view.sale(exchange.pathParam("id"))
                     .orElseThrow(() -> Problem.of(404, Decision.Reason.UNKNOWN_SALE.word(), "there is no such sale"));
-            caller.requireOwnerOrManager(sale.seller(), "sees the sales of others");
+            caller.requireOwnerOrManager(sale.seller(), "see the sales of other sellers");
             return Reply.ok(Json.sale(sale));
         });
     }
@@ -104,7 +104,7 @@ public record SaleRoutes(RouteContext services, SalesGateway api, Metrics metric
     public CompletionStage<Reply> voidSale(Exchange exchange) {
         String id = InputValidation.id("id", exchange.pathParam("id"));
         String reason = InputValidation.reason(JsonBody.of(exchange, "reason").text("reason"));
-        return api.authenticateManager(exchange, "voids a sale")
+        return api.authenticateManager(exchange, "void a sale")
                 .thenCompose(caller -> api.submit(
                         new Command.VoidSale(id, new Sale.Voiding(caller.cpf(), reason, api.now())),
                         Decision.SaleVoided.class))

@@ -58,7 +58,7 @@ final class SalesCsv {
             return switch (name) {
                 case "programs" -> PROGRAMS;
                 case "spreadsheet" -> SPREADSHEET;
-                default -> throw Problem.of(400, "bad-for", "the parameter for is programs or spreadsheet");
+                default -> throw Problem.of(400, "bad-for", "the parameter 'for' must be programs or spreadsheet");
             };
         }
     }

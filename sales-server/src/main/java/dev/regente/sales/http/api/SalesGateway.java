@@ -50,7 +50,7 @@ public final class SalesGateway {
             try {
                 decisionExecutor.execute(work);
             } catch (RejectedExecutionException e) {
-                throw LogException.unknown("the node stops");
+                throw LogException.unknown("the node is shutting down");
             }
         };
     }
@@ -91,7 +91,7 @@ public final class SalesGateway {
     public Caller caller(Value.Bytes session, Optional<SalesData.Login> login) {
         if (login.isEmpty()) {
             limiter.removeSession(session);
-            throw Problem.of(401, "no-session", "there is no such session; it may have ended: log in again");
+            throw Problem.of(401, "no-session", "the session is unknown or has ended; log in again");
         }
         if (login.get().expiresMillis() <= now()) {
             throw Problem.of(401, "session-expired", "the session has expired; log in again");
@@ -158,12 +158,12 @@ public final class SalesGateway {
                     "old-node",
                     "node " + node.id().number()
                             + (node.layout() == 0
-                                    ? " has not said yet that it understands"
-                                    : " does not yet understand")
+                                    ? " has not yet reported that it supports"
+                                    : " runs an older release that does not support")
                             + (CommandCodec.layout(command) == CommandCodec.CLOSED_ACCOUNTS
                                     ? " closed accounts"
-                                    : " returns, payments, customers and the undo of imports")
-                            + ": run the newest version on every node");
+                                    : " returns, payment methods, customers and voiding imports")
+                            + "; run the newest release on every node");
         });
     }
 

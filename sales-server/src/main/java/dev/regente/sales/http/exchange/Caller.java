@@ -39,7 +39,7 @@ public record Caller(User user, Value.Bytes session) {
     /** Throws 403 unless the user is a manager. */
     public void requireManager(String action) {
         if (!isManager()) {
-            throw Problem.of(403, "not-a-manager", "only a manager " + action);
+            throw Problem.of(403, "not-a-manager", "only a manager may " + action);
         }
     }
 

@@ -87,7 +87,7 @@ public final class Exchange {
             try {
                 query = queryString() == null ? Fields.EMPTY : Request.extractQueryParameters(request);
             } catch (RuntimeException e) {
-                throw Problem.of(400, "bad-query", "the query has signs that are no text in UTF-8");
+                throw Problem.of(400, "bad-query", "the query string is not valid percent-encoded UTF-8");
             }
         }
         return query;

@@ -28,7 +28,7 @@ public final class Json {
         try {
             return JsonBody.JSON.writeValueAsBytes(body);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("cannot write this JSON tree", e);
+            throw new IllegalStateException("Cannot serialize the JSON response", e);
         }
     }
 

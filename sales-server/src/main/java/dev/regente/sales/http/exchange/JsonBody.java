@@ -49,8 +49,8 @@ public record JsonBody(JsonNode object) {
         } catch (StreamConstraintsException e) {
             throw badRequest(
                     "json-limit",
-                    "the body goes past a limit: a number has at most " + MAX_DIGITS
-                            + " digits, and objects and lists lie at most " + MAX_DEPTH + " deep in each other");
+                    "the JSON exceeds a limit: numbers may have at most " + MAX_DIGITS
+                            + " digits, and objects and arrays may be nested at most " + MAX_DEPTH + " levels deep");
         } catch (JsonProcessingException e) {
             throw badRequest("bad-json", "the body is not valid JSON: " + location(e));
         } catch (java.io.IOException e) {
@@ -68,7 +68,8 @@ public record JsonBody(JsonNode object) {
             String name = names.next();
             if (!known.contains(name)) {
                 throw badRequest(
-                        "unknown-field", "there is no field of this name; the fields are " + String.join(", ", known));
+                        "unknown-field",
+                        "the body has an unknown field; the allowed fields are " + String.join(", ", known));
             }
         }
         return new JsonBody(tree);
@@ -86,13 +87,14 @@ public record JsonBody(JsonNode object) {
             return Optional.empty();
         }
         if (!value.isTextual()) {
-            throw badRequest("wrong-type", "the field " + field + " must be a text in quotation marks");
+            throw badRequest("wrong-type", "the field " + field + " must be a string in quotation marks");
         }
         String text = value.textValue();
         if (hasUnpairedSurrogate(text)) {
             throw badRequest(
                     "half-a-character",
-                    "the field " + field + " has half of a character, such as \\ud83d without what belongs after it");
+                    "the field " + field
+                            + " contains an incomplete Unicode character (an unpaired surrogate such as \\ud83d)");
         }
         return Optional.of(text);
     }
@@ -140,7 +142,7 @@ public record JsonBody(JsonNode object) {
             throw badRequest("missing-field", "the field " + field + " must be a list of objects");
         }
         if (value.isEmpty() || value.size() > max) {
-            throw badRequest("bad-" + field, "the list " + field + " has 1 to " + max + " objects");
+            throw badRequest("bad-" + field, "the list " + field + " must have 1 to " + max + " objects");
         }
         List<JsonBody> bodies = new ArrayList<>();
         value.forEach(item -> bodies.add(of(item, fields)));

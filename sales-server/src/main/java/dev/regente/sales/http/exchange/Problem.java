@@ -86,11 +86,13 @@ public final class Problem extends RuntimeException {
 
     public static Problem of(LogException log) {
         return log.surelyNotDone()
-                ? retryLater(503, "not-committed", 1, "it was not done: " + log.getMessage() + "; try again")
+                ? retryLater(
+                        503, "not-committed", 1, "the request was not carried out: " + log.getMessage() + "; try again")
                 : unknownOutcome(
                         503,
                         "outcome-unknown",
-                        "it may have been done: " + log.getMessage() + "; repeat it with the same id to find out");
+                        "the request may or may not have been carried out: " + log.getMessage()
+                                + "; repeat it with the same id to learn the outcome");
     }
 
     /** Returns the cause of a failed stage, without the wrapper that later stages add. */

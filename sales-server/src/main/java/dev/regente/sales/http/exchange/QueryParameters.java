@@ -26,10 +26,12 @@ public record QueryParameters(Fields given) {
                 throw Problem.of(
                         400,
                         "unknown-parameter",
-                        "this question has no parameter of this name; it has " + String.join(", ", known));
+                        "the request has an unknown query parameter; the allowed parameters are "
+                                + String.join(", ", known));
             }
             if (field.getValues().size() > 1) {
-                throw Problem.of(400, "repeated-parameter", "a parameter is given twice; give each once");
+                throw Problem.of(
+                        400, "repeated-parameter", "a query parameter is given twice; give each one only once");
             }
         }
         return new QueryParameters(exchange.query());
@@ -51,7 +53,7 @@ public record QueryParameters(Fields given) {
     public Optional<Boolean> either(String name, String first, String second) {
         return optional(name).map(value -> {
             if (!value.equals(first) && !value.equals(second)) {
-                throw Problem.of(400, "bad-" + name, "the parameter " + name + " is " + first + " or " + second);
+                throw Problem.of(400, "bad-" + name, "the parameter " + name + " must be " + first + " or " + second);
             }
             return value.equals(first);
         });
@@ -69,7 +71,8 @@ public record QueryParameters(Fields given) {
             return defaultValue;
         }
         String bounds = max == Long.MAX_VALUE ? min + " or more" : min + " to " + max;
-        Problem refusal = Problem.of(400, "bad-" + name, "the parameter " + name + " is a whole number, " + bounds);
+        Problem refusal =
+                Problem.of(400, "bad-" + name, "the parameter " + name + " must be a whole number, " + bounds);
         try {
             long number = Long.parseLong(text.get());
             if (number < min || number > max) {

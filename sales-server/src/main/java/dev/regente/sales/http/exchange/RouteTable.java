@@ -103,7 +103,7 @@ public final class RouteTable {
     }
 
     public static Problem notFound() {
-        return Problem.of(404, "no-such-route", "there is nothing at this address; see /api/cluster");
+        return Problem.of(404, "no-such-route", "there is no route with this path; /api/openapi.json lists the routes");
     }
 
     /** Returns the route for a request; without one, a route that answers 404 or 405. */
@@ -124,7 +124,10 @@ public final class RouteTable {
             return Match.refusal(exchange -> {
                 List<String> names = List.copyOf(methods.keySet());
                 exchange.header("Allow", String.join(", ", names) + (names.contains("GET") ? ", HEAD" : ""));
-                throw Problem.of(405, "wrong-method", "this address does not take this method");
+                throw Problem.of(
+                        405,
+                        "wrong-method",
+                        "this path does not support this HTTP method; the Allow header lists those that it does");
             });
         }
         if (found.getPathSpec() instanceof UriTemplatePathSpec template) {

@@ -70,7 +70,7 @@ public final class EventRoutes implements AutoCloseable {
     public CompletionStage<?> listen(Exchange exchange) {
         if (!slots.tryAcquire()) {
             throw Problem.retryLater(
-                    429, "too-many-listeners", 5, "this node has reached its limit of listeners; try another node");
+                    429, "too-many-listeners", 5, "this node has reached its limit of event streams; try another node");
         }
         CompletionStage<Void> end;
         try {
@@ -100,7 +100,11 @@ public final class EventRoutes implements AutoCloseable {
                     .thenCompose(later -> managerSession(exchange, endNanos));
         }
         if (!api.caller(session, login).isManager()) {
-            throw Problem.of(403, "not-a-manager", "only a manager watches the sales; leave the session out");
+            throw Problem.of(
+                    403,
+                    "not-a-manager",
+                    "only a manager may receive sales events; omit the Authorization header to receive only"
+                            + " cluster events");
         }
         return CompletableFuture.completedFuture(Optional.of(session));
     }
@@ -137,7 +141,8 @@ public final class EventRoutes implements AutoCloseable {
                 .orElseThrow(() -> Problem.of(
                         400,
                         "bad-after",
-                        "Last-Event-ID, or the parameter after, is the id of an event of this stream, such as 12-34"));
+                        "Last-Event-ID and the parameter after must be the id of an event from this"
+                                + " stream, such as 12-34"));
     }
 
     private void tick() {
@@ -148,7 +153,7 @@ public final class EventRoutes implements AutoCloseable {
                 sendUpdates();
             }
         } catch (RuntimeException e) {
-            LOG.warn("cannot tell the listeners what happens: {}", e.getMessage());
+            LOG.warn("Cannot send events to the clients of /api/events: {}", e.getMessage());
         }
     }
 

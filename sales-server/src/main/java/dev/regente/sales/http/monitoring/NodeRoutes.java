@@ -164,7 +164,7 @@ public final class NodeRoutes {
         if (detail.isEmpty() && !status.serving() && status.leaderHttp().isEmpty()) {
             detail = "no coordinator is known"
                     + health.nonVotingReason()
-                            .map(why -> ", and this node has no vote: " + why)
+                            .map(why -> ", and this node cannot vote: " + why)
                             .orElse("");
         }
         if (detail.isEmpty() && !status.serving() && !isObserver(status)) {

@@ -87,12 +87,14 @@ public final class HttpsCertificate implements AutoCloseable {
             current = fresh;
             listeners.forEach(listener -> listener.accept(fresh.context()));
             lastState = state;
-            LOG.info("HTTPS goes on with {}", fresh);
+            LOG.info("Reloaded the HTTPS certificate: {}", fresh);
         } catch (Exception e) {
             // Every check retries, because the files may become readable. Warn only once for each version of the files.
             if (!state.equals(rejectedState)) {
                 rejectedState = state;
-                LOG.warn("HTTPS goes on with the certificate it has, because {}", e.getMessage());
+                LOG.warn(
+                        "Keeping the current HTTPS certificate, because the changed files cannot be used: {}",
+                        e.getMessage());
             }
         }
     }

@@ -51,7 +51,7 @@ public final class Metrics {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final SalesLog log;
     private final MultiGauge lags = MultiGauge.builder("regente.replication.lag.entries")
-            .description("How many entries a node is behind the longest log, as far as known here")
+            .description("How many entries a node is behind the longest log that this node knows of")
             .register(registry);
     private final MultiGauge clocks = MultiGauge.builder("regente.clock.offset.seconds")
             .description(
@@ -70,14 +70,14 @@ public final class Metrics {
         registry.config()
                 .meterFilter(MeterFilter.denyNameStartsWith("process.cpu.time"))
                 .meterFilter(MeterFilter.denyNameStartsWith("system.cpu.count"));
-        acknowledged = counter("regente.sales.acknowledged", "Sales answered with 201");
-        repeats = counter("regente.sales.repeated", "Sales answered with 200, as repeats");
+        acknowledged = counter("regente.sales.acknowledged", "New sales recorded (status 201)");
+        repeats = counter("regente.sales.repeated", "Retries of sales that were already recorded (status 200)");
         EXPORTED_REASONS.forEach(this::problemCounter);
         for (String limit : List.of("session", "address", "login")) {
-            counter(LIMITED, "Requests refused because there were too many", "limit", limit);
+            counter(LIMITED, "Requests refused by a rate limit", "limit", limit);
         }
         for (String why : List.of("slow", "memory")) {
-            counter(DROPPED, "Connections ended because the client took or sent too slowly", "why", why);
+            counter(DROPPED, "Connections closed because the client read or wrote too slowly", "why", why);
         }
         gauge("regente.serving", "1 if this node serves as the coordinator", () -> log.serving() ? 1 : 0);
         gauge("regente.leader", "Deprecated: use regente_serving", () -> log.serving() ? 1 : 0);
@@ -86,22 +86,22 @@ public final class Metrics {
             return status.leader().isPresent() ? status.term() : 0;
         });
         gauge("regente.log.index", "The last index of this node's log", () -> ownIndex(log.status()));
-        gauge("regente.applied.index", "The last entry that this node's database contains", database::applied);
+        gauge("regente.applied.index", "The last log entry applied to this node's database", database::applied);
         gauge(
                 "regente.data.age.seconds",
-                "How long ago this node's data was known to be all there was",
+                "Seconds since this node's data was last known to be up to date",
                 () -> ageSeconds(log.status()));
         gauge(
                 "regente.trouble",
-                "1 if this node can neither serve nor answer queries although it runs",
+                "1 if this node is running but can neither coordinate nor answer queries",
                 () -> log.status().trouble().isPresent() ? 1 : 0);
         gauge(
                 "regente.mute",
-                "1 if this node has no vote",
+                "1 if this node is non-voting",
                 () -> health.nonVotingReason().isPresent() ? 1 : 0);
         gauge(
                 "regente.node.certificate.expiry.seconds",
-                "When the certificate for the other nodes ends, in seconds since 1970",
+                "When the certificate for connections between nodes expires, in seconds since 1970",
                 () -> health.nodeCertificateExpiry()
                         .map(end -> (double) end.getEpochSecond())
                         .orElse(Double.NaN));
@@ -164,7 +164,7 @@ public final class Metrics {
     }
 
     private Counter problemCounter(String reason) {
-        return counter("regente.refusals", "Requests answered with a problem", "reason", reason);
+        return counter("regente.refusals", "Requests answered with an error", "reason", reason);
     }
 
     public void countProblem(String reason) {
@@ -187,13 +187,13 @@ public final class Metrics {
     public void addExpiryOf(HttpsCertificate certificate) {
         gauge(
                 "regente.https.certificate.expiry.seconds",
-                "When the certificate of HTTPS ends, in seconds since 1970",
+                "When the HTTPS certificate expires, in seconds since 1970",
                 () -> certificate.validUntil().getEpochSecond());
     }
 
     public void recordRequest(String method, String route, int status, long nanos) {
         requests.computeIfAbsent(new RequestLabels(method, route, status), any -> Timer.builder("regente.http.requests")
-                        .description("Answers, from the request's first line to their last byte")
+                        .description("Time from the start of a request to the last byte of its response")
                         .tag("method", method)
                         .tag("route", route)
                         .tag("status", Integer.toString(status))

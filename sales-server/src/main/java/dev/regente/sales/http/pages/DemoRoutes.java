@@ -36,7 +36,7 @@ public record DemoRoutes(SalesLog log, DemoControls demo, RequestForwarder forwa
     private CompletionStage<?> pause(Exchange exchange) {
         long seconds = JsonBody.of(exchange, "seconds").number("seconds");
         if (seconds < 1 || seconds > MAX_PAUSE_SECONDS) {
-            throw Problem.of(400, "bad-seconds", "a pause is 1 to " + MAX_PAUSE_SECONDS + " seconds");
+            throw Problem.of(400, "bad-seconds", "a pause must last 1 to " + MAX_PAUSE_SECONDS + " seconds");
         }
         return runOnTarget(exchange, () -> demo.pause(Duration.ofSeconds(seconds)));
     }

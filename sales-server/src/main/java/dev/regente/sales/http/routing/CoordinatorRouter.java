@@ -100,7 +100,11 @@ public final class CoordinatorRouter {
         if (request.acceptsStale()) {
             long age = status.ageMillis()
                     .orElseThrow(() -> Problem.retryLater(
-                            503, "age-unknown", 1, "this node has not heard of a coordinator since it started"));
+                            503,
+                            "age-unknown",
+                            1,
+                            "this node cannot tell how old its data is, because it has not caught up"
+                                    + " with a coordinator since it started; try again"));
             exchange.header(AGE_HEADER, Long.toString(age));
             exchange.staleMillis(age);
             return answer(request);

@@ -104,7 +104,7 @@ public final class RequestForwarder {
     /** Signals that a forwarded request was abandoned because the coordinator has changed. */
     static final class CoordinatorMoved extends Exception {
         CoordinatorMoved() {
-            super("there is another coordinator", null, false, false);
+            super("the coordinator has changed", null, false, false);
         }
     }
 
@@ -120,7 +120,8 @@ public final class RequestForwarder {
             throw Problem.of(
                     503,
                     "coordinator-unencrypted",
-                    "the coordinator answers unencrypted on another machine, and nothing is forwarded there");
+                    "the request was not forwarded, because the coordinator is on another machine"
+                            + " and does not use HTTPS");
         }
         byte[] body = exchange.body();
         boolean readOnly = exchange.method().equals("GET");
@@ -178,7 +179,10 @@ public final class RequestForwarder {
             throw answerLost(readOnly);
         }
         if (body.length > MAX_ANSWER_BYTES) {
-            throw Problem.of(503, "answer-too-large", "the answer is too large to forward; ask the coordinator itself");
+            throw Problem.of(
+                    503,
+                    "answer-too-large",
+                    "the response is too large to forward; send the request directly to the coordinator");
         }
         for (String name : RESPONSE_HEADERS) {
             answer.headers().firstValue(name).ifPresent(value -> exchange.header(name, value));
@@ -193,7 +197,10 @@ public final class RequestForwarder {
             return problem;
         }
         if (cause instanceof SSLHandshakeException) {
-            LOG.warn("the coordinator's certificate is not accepted: {}", cause.getMessage());
+            LOG.warn(
+                    "Cannot forward requests, because the coordinator's certificate is not accepted: {}."
+                            + " Check --https-ca",
+                    cause.getMessage());
             return Problem.retryLater(
                     503, "coordinator-not-trusted", 1, "the coordinator's certificate is not accepted by this node");
         }
@@ -204,11 +211,13 @@ public final class RequestForwarder {
     }
 
     static Problem answerLost(boolean readOnly) {
-        String detail = "the coordinator's answer was lost";
+        String detail = "the coordinator's response was lost";
         return readOnly
                 ? Problem.retryLater(503, "answer-lost", 1, detail + "; try again")
                 : Problem.unknownOutcome(
-                        503, "answer-lost", detail + "; repeat the request with the same id to find out");
+                        503,
+                        "answer-lost",
+                        detail + "; repeat the request with the same id to learn whether it succeeded");
     }
 
     /** Returns the URI to forward to. HTTP servers accept characters in queries that HTTP clients reject. */
@@ -216,7 +225,7 @@ public final class RequestForwarder {
         try {
             return URI.create(CoordinatorRouter.baseUrl(coordinator) + exchange.path() + query(exchange));
         } catch (IllegalArgumentException e) {
-            throw Problem.of(400, "bad-query", "the query has signs that must be written as % and two digits");
+            throw Problem.of(400, "bad-query", "the query string contains characters that must be percent-encoded");
         }
     }
 

@@ -45,7 +45,7 @@ class SalesGatewayTest {
             var answer = api.submit(SEED).toCompletableFuture();
             gate.complete(null);
             Throwable failure = catchThrowable(answer::join).getCause();
-            assertThat(failure).isInstanceOf(LogException.class).hasMessage("the node stops");
+            assertThat(failure).isInstanceOf(LogException.class).hasMessage("the node is shutting down");
             assertThat(((LogException) failure).surelyNotDone()).isFalse();
         }
     }

@@ -228,7 +228,7 @@ final class AbstractElection implements Program, SystemRun {
                 return act.getKey();
             }
         }
-        throw new AssertionError("a storm without acts");
+        throw new AssertionError("Expected at least one action with a positive weight");
     }
 
     private NodeId anyNode() {

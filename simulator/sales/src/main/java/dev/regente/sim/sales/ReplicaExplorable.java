@@ -23,7 +23,7 @@ public final class ReplicaExplorable implements Explorable {
 
     @Override
     public String description() {
-        return "replicas of the sales log under an election that promises only one holder per token";
+        return "replicas of the sales log, under an election that guarantees only one holder per token";
     }
 
     /**
@@ -55,8 +55,7 @@ public final class ReplicaExplorable implements Explorable {
                 removed.add(ReplicaRule.valueOf(rule.toUpperCase(Locale.ROOT).replace('-', '_')));
             } catch (IllegalArgumentException e) {
                 throw new IllegalArgumentException(
-                        "there is no rule " + rule + " of the replica; there is " + EnumSet.allOf(ReplicaRule.class),
-                        e);
+                        "the replica has no rule " + rule + "; its rules are " + EnumSet.allOf(ReplicaRule.class), e);
             }
         }
         ReplicaCluster cluster = new ReplicaCluster(

@@ -18,14 +18,14 @@ public final class ReplicaSystem implements SystemUnderTest {
 
     @Override
     public String description() {
-        return "replicas of the sales log under an election that promises only one holder per token";
+        return "replicas of the sales log, under an election that guarantees only one holder per token";
     }
 
     @Override
     public SystemRun open(Scenario scenario) {
         Storm storm = Storm.ALL.get(scenario.workload().app());
         if (storm == null) {
-            throw new ScenarioException("workload.app is one of " + Storm.ALL.keySet() + ", not "
+            throw new ScenarioException("workload.app must be one of " + Storm.ALL.keySet() + ", not "
                     + scenario.workload().app());
         }
         return new AbstractElection(

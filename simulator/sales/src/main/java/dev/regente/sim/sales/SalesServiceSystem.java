@@ -14,7 +14,8 @@ public class SalesServiceSystem implements SystemUnderTest {
 
     @Override
     public String description() {
-        return "the sales service: nodes with the shop's rules, and clients whose history is judged";
+        return "the sales service: nodes with the real business rules, and clients whose history is checked"
+                + " for linearizability";
     }
 
     @Override
