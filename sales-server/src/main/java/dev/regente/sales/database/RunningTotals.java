@@ -20,6 +20,21 @@ final class RunningTotals {
     static final String STORE = "s";
     static final String SELLER = "v";
 
+    /** Every value of the column {@code kind}, with its description for messages. */
+    static final Map<String, String> DESCRIPTIONS = new TreeMap<>(Map.of(
+            NETWORK,
+            "daily totals of all sales",
+            STORE,
+            "daily totals of the stores",
+            SELLER,
+            "daily totals of the sellers",
+            byMonth(NETWORK),
+            "monthly totals of all sales",
+            byMonth(STORE),
+            "monthly totals of the stores",
+            byMonth(SELLER),
+            "monthly totals of the sellers"));
+
     /** The length of the month prefix of an ISO date, such as {@code 2023-05}. */
     private static final int MONTH_LENGTH = 7;
 

@@ -1,5 +1,6 @@
 package dev.regente.sales.database;
 
+import dev.regente.sales.domain.Cents;
 import dev.regente.sales.replica.Position;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -63,14 +64,7 @@ public final class StateCopy {
             List<String> faults = new ArrayList<>(reading.all("PRAGMA integrity_check(10)", row -> row.getString(1)));
             faults.remove("ok");
             if (faults.isEmpty()) {
-                faults.addAll(reading.all(
-                        "SELECT n.kind, n.count, n.cents, s.count, s.cents FROM (SELECT kind, SUM(count) AS count,"
-                                + " SUM(cents) AS cents FROM totals GROUP BY kind) n, (SELECT COUNT(*) AS count,"
-                                + " COALESCE(SUM(cents), 0) AS cents FROM sales WHERE voided_by IS NULL) s WHERE n.count"
-                                + " <> s.count OR n.cents <> s.cents",
-                        row -> "the totals '" + row.getString(1) + "' say " + row.getLong(2) + " sales and "
-                                + row.getLong(3) + " cents, but there are " + row.getLong(4) + " and "
-                                + row.getLong(5)));
+                faults.addAll(verifyTotals(reading));
             }
             return faults;
         } catch (SQLException e) {
@@ -81,6 +75,30 @@ public final class StateCopy {
             }
             throw e;
         }
+    }
+
+    /** Each kind of running total must add up to all valid sales, even a kind that has no rows. */
+    private static List<String> verifyTotals(Statements reading) {
+        SalesView.Total sales = queryTotal(reading, "SELECT COUNT(*), SUM(cents) FROM sales WHERE voided_by IS NULL");
+        List<String> faults = new ArrayList<>();
+        RunningTotals.DESCRIPTIONS.forEach((kind, description) -> {
+            SalesView.Total total =
+                    queryTotal(reading, "SELECT SUM(count), SUM(cents) FROM totals WHERE kind = ?", kind);
+            if (!total.equals(sales)) {
+                faults.add(
+                        "the " + description + " add up to " + describe(total) + ", but there are " + describe(sales));
+            }
+        });
+        return faults;
+    }
+
+    private static SalesView.Total queryTotal(Statements reading, String sql, Object... values) {
+        return reading.first(sql, row -> new SalesView.Total(row.getLong(1), row.getLong(2)), values)
+                .orElseThrow();
+    }
+
+    private static String describe(SalesView.Total total) {
+        return total.count() + " sales and " + Cents.format(total.cents());
     }
 
     /** Returns the log position of a copy. */

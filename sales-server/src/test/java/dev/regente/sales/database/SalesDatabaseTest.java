@@ -351,7 +351,30 @@ class SalesDatabaseTest {
                 var statement = connection.createStatement()) {
             statement.execute("UPDATE sales SET cents = cents + 1 WHERE id = 'demo-1'");
         }
-        assertThat(StateCopy.verify(copy)).hasSize(6).first().asString().contains("but there are 9 and 167001");
+        assertThat(StateCopy.verify(copy)).hasSize(6).first().asString().contains("but there are 9 sales and 1670.01");
+    }
+
+    @Test
+    void verificationFindsMissingTotals() throws Exception {
+        loadSamples();
+        Path copy = dir.resolve("copy.db");
+        database.copyTo(copy);
+        try (var connection = DriverManager.getConnection("jdbc:sqlite:" + copy);
+                var statement = connection.createStatement()) {
+            statement.execute("DELETE FROM totals WHERE kind = 'V'");
+            assertThat(StateCopy.verify(copy))
+                    .containsExactly(
+                            "the monthly totals of the sellers add up to 0 sales and 0.00, but there are 9 sales and 1670.00");
+            statement.execute("DELETE FROM totals");
+            assertThat(StateCopy.verify(copy)).hasSize(6);
+        }
+    }
+
+    @Test
+    void verificationAcceptsDatabaseWithoutSales() {
+        Path copy = dir.resolve("copy.db");
+        database.copyTo(copy);
+        assertThat(StateCopy.verify(copy)).isEmpty();
     }
 
     @Test
