@@ -193,6 +193,9 @@ public final class SalesNode implements AutoCloseable {
         } catch (UncheckedIOException e) {
             node.close();
             throw cannotListen(settings, e);
+        } catch (StartException | RuntimeException e) {
+            node.close();
+            throw e;
         }
     }
 
@@ -285,9 +288,12 @@ public final class SalesNode implements AutoCloseable {
 
     private void addTrace(ElectionBuilder builder) throws StartException {
         try {
-            builder.trace(TraceLog.open(settings.trace, TRACE_BYTES, TRACES_KEPT));
+            TraceLog trace = TraceLog.open(settings.trace, TRACE_BYTES, TRACES_KEPT);
+            parts.push(trace);
+            builder.trace(trace);
         } catch (IOException e) {
-            throw new StartException("--trace: " + settings.trace + " cannot be written: " + e.getMessage(), e);
+            throw new StartException(
+                    "--trace: " + settings.trace + " cannot be written: " + DatabaseException.reason(e), e);
         }
     }
 
