@@ -20,10 +20,12 @@ import java.net.URI;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -42,6 +44,7 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
     private final ElectionConfig config;
     private final Map<NodeId, URI> http = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> layouts = new ConcurrentHashMap<>();
+    private final Set<NodeId> connected = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Long> logEnds = new ConcurrentHashMap<>();
     /**
      * Identifies this process. It is securely random because it is also the {@link #secret} that authenticates
@@ -121,6 +124,11 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
 
     final void onContact(Notice notice) {
         if (notice instanceof ContactNotice.Link link) {
+            if (link.up()) {
+                connected.add(link.peer());
+            } else {
+                connected.remove(link.peer());
+            }
             listener.linkChanged(link.peer(), link.up());
         } else if (notice instanceof ContactNotice.Received received) {
             NodeId from = received.from();
@@ -237,6 +245,22 @@ public abstract class NodeLog implements SalesLog, AutoCloseable {
                         .toList(),
                 trouble().or(this::nonMemberReason),
                 clocks());
+    }
+
+    @Override
+    public final Optional<String> describeMissingMajority() {
+        List<NodeId> voters = members().keySet().stream()
+                .filter(member -> member.role() != Roster.Role.OBSERVER)
+                .map(Roster.Member::id)
+                .toList();
+        long reachable = voters.stream()
+                .filter(id -> id.equals(self) || connected.contains(id))
+                .count();
+        int needed = voters.size() / 2 + 1;
+        return reachable >= needed
+                ? Optional.empty()
+                : Optional.of("only " + reachable + " of " + voters.size() + " servers "
+                        + (reachable == 1 ? "is" : "are") + " reachable, and " + needed + " are needed");
     }
 
     private Optional<String> nonMemberReason() {

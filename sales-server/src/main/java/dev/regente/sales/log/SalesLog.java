@@ -2,6 +2,7 @@ package dev.regente.sales.log;
 
 import dev.regente.election.kernel.Value;
 import dev.regente.sales.domain.Decision;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -36,6 +37,11 @@ public interface SalesLog {
 
     /** Returns whether this is the {@link #secret} of another node. */
     boolean isSecretOfNode(long secret);
+
+    /** Says how many voters this node can reach, if they are too few to elect a coordinator; otherwise empty. */
+    default Optional<String> describeMissingMajority() {
+        return Optional.empty();
+    }
 
     /** Returns the cluster as this node sees it now. */
     ClusterStatus status();

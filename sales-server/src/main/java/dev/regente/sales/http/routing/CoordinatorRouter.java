@@ -185,7 +185,7 @@ public final class CoordinatorRouter {
         return CompletableFuture.failedFuture(failure);
     }
 
-    private static Problem noCoordinator(ClusterStatus status) {
+    private Problem noCoordinator(ClusterStatus status) {
         boolean isLeader = status.leader().filter(status.self()::equals).isPresent();
         if (isLeader && status.trouble().isPresent()) {
             return Problem.retryLater(503, "database-away", 1, status.trouble().get() + "; try again");
@@ -197,7 +197,13 @@ public final class CoordinatorRouter {
         return status.leader().isPresent()
                 ? Problem.retryLater(
                         503, "coordinator-unreachable", 1, "the coordinator's address is not known yet; try again")
-                : Problem.retryLater(503, "no-coordinator", 1, "there is no coordinator at this moment; try again");
+                : Problem.retryLater(
+                        503,
+                        "no-coordinator",
+                        1,
+                        log.describeMissingMajority()
+                                .map(why -> "there is no coordinator: " + why)
+                                .orElse("there is no coordinator at this moment; try again"));
     }
 
     public static String baseUrl(URI uri) {
