@@ -40,7 +40,9 @@ public final class RealCluster implements AutoCloseable {
         this.trust = trust;
         List<String> arguments = new ArrayList<>(List.of(more));
         // a node that returns takes the lead soon
-        arguments.addAll(List.of("--preemption", "after-stable:1s"));
+        if (!arguments.contains("--preemption")) {
+            arguments.addAll(List.of("--preemption", "after-stable:1s"));
+        }
         // an older build under test may not know the option
         if (System.getProperty("regente.olderBuild", "").isEmpty()) {
             arguments.add("--no-rehearsal");

@@ -223,7 +223,8 @@ class OperationsPageIT {
         machine.run("systemctl stop regente; : >journal; mv /var/lib/regente /var/lib/newer\n"
                 + "cp -a /backup/snapshot /var/lib/regente; rm -r /var/lib/newer; systemctl start regente");
         countSales();
-        assertThat(machine.journal().toString()).contains("its data directory returned from a copy", "lets it lead");
+        assertThat(machine.journal().toString())
+                .contains("its data directory was restored from a copy", "can now become the coordinator");
         // snapshots from before the principal's return would let the others use its term again, and hide their
         // difference
         await(

@@ -5,6 +5,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.sales.log.NodeListener;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,45 +14,72 @@ import java.util.function.BiConsumer;
 import org.slf4j.event.Level;
 
 /**
- * Writes the operator's log: in sentences, who coordinates since when, why that changed, and which nodes connect and
- * disconnect. The log of one node is enough to explain an incident. Thread-safe.
+ * Logs cluster events for the operator: which node is the coordinator, why that changed, and which nodes connect and
+ * disconnect. The log of one node is enough to explain an incident. Failures are warnings; a first start, a graceful
+ * shutdown and a planned leadership transfer are not. Thread-safe.
  */
 final class OperatorLog implements NodeListener {
 
+    /** The status that a node sends to its peers on a graceful shutdown. Earlier releases send the same text. */
+    static final String SHUTTING_DOWN = "it is stopped";
+
+    /** How the status of a node begins during its first start, in this and earlier releases. */
+    private static final String FIRST_START = "its data directory is new";
+
+    private static final String CATCHING_UP = "it is catching up";
+
+    /** How the statuses begin that a healthy peer reports for a while. */
+    private static final List<String> ROUTINE_STATES = List.of(FIRST_START, CATCHING_UP);
+
+    /** The reason codes for which a leadership ends although nothing has failed. */
+    private static final Set<String> PLANNED = Set.of("handed-off", "released", "closed", "renewed");
+
+    private static final String BEHIND_BY = "behind-by-";
     private static final long WARN_AGAIN_NANOS = 60_000_000_000L;
+
+    /** The text for each reason code of the election and the replica. "It" is the node that the line is about. */
     private static final Map<String, String> REASONS = Map.ofEntries(
-            Map.entry("silent", "was not heard for longer than --timeout: it hangs, is paused, or the network broke"),
-            Map.entry("connection-closed", "no longer answers: its process ended or is paused, or the network broke"),
-            Map.entry("released", "gave the lead up"),
-            Map.entry("handed-off", "handed the lead over to a node of higher priority, or one that an operator chose"),
-            Map.entry("quorum-lost", "no majority of nodes answered in time"),
-            Map.entry("stepped-down", "it is not fit to lead, as a line above says"),
-            Map.entry("renewed", "another node had promised a higher term; a new election follows at once"),
-            Map.entry("clock-gap", "this process, or its machine, had stood still"),
-            Map.entry("superseded", "another node leads under a higher term"),
-            Map.entry("closed", "this node stops"),
+            Map.entry("silent", "it was silent for longer than --timeout, so it may be stuck, paused or cut off"),
+            Map.entry("connection-closed", "its connection closed, so it may have crashed or been cut off"),
+            Map.entry("released", "it stepped down"),
+            Map.entry("handed-off", "it transferred leadership to another node"),
+            Map.entry("quorum-lost", "a majority of the nodes did not answer in time"),
+            Map.entry("stepped-down", "it stepped down because it cannot serve; see the lines above"),
+            Map.entry("renewed", "it needs a higher term, and a new election follows at once"),
+            Map.entry("clock-gap", "its process or machine was paused"),
+            Map.entry("superseded", "another node was elected in a higher term"),
+            Map.entry("closed", "it is shutting down"),
             Map.entry(
-                    "not-admitted",
-                    "its data directory is new, and it waits for the others to confirm that it held none before"),
-            Map.entry("admitted", "its data directory is new, and the others know of no earlier one"),
-            Map.entry("learner", "its disk took the place of a lost one, and copies what the others hold"),
+                    "not-admitted", FIRST_START + ", and it is waiting for its peers. This is normal on a first start"),
+            Map.entry("admitted", "its peers have accepted its new data directory"),
+            Map.entry("learner", "it has replaced a lost disk, and is copying the data from its peers"),
             Map.entry(
                     "returned-from-copy",
-                    "its data directory returned from a copy, and may lack what it had acknowledged: it asks all other"
-                            + " nodes, and copies what they hold"),
-            Map.entry("as-new-as-all", "it has all that the others hold"),
-            Map.entry("has-entries-that-others-lack", "it has acknowledged entries that the others lack"),
-            Map.entry("needs-snapshot", "it copies another node's state first"),
-            Map.entry("disk-slow", "its disk has not finished a write for seconds"),
-            Map.entry("disk-in-time", "its disk is quick again"),
-            Map.entry("cannot-write", "its disk cannot be written"),
-            Map.entry("storage-failed", "its disk cannot be written"));
+                    "its data directory was restored from a copy and may lack recent sales, so it is catching up with"
+                            + " all of its peers"),
+            Map.entry("as-new-as-all", "it has caught up"),
+            Map.entry("caught-up", "it has caught up"),
+            Map.entry("all-are-new", "all nodes have an empty log"),
+            Map.entry("alone", "it is the only voter"),
+            Map.entry("new-member", "it has become a voter"),
+            Map.entry("state-taken-over", "it has installed a snapshot from another node"),
+            Map.entry("no-coordinator-heard", "there is no coordinator to catch up with"),
+            Map.entry("has-entries-that-others-lack", "it has acknowledged log entries that the other nodes lack"),
+            Map.entry("needs-snapshot", CATCHING_UP + " from a snapshot"),
+            Map.entry("cannot-open", "it could not bring a majority of the logs up to date in time"),
+            Map.entry("promised-higher", "another node is taking over in a higher term"),
+            Map.entry("term-too-small", "its term is outdated"),
+            Map.entry("newer-token", "it was elected again in a higher term"),
+            Map.entry("other-members", "the membership changed"),
+            Map.entry("disk-slow", "a write to its disk has been pending for seconds"),
+            Map.entry("disk-in-time", "its disk is responding again"),
+            Map.entry("cannot-write", "it cannot write to its disk"),
+            Map.entry("storage-failed", "it cannot write to its disk"));
 
     private final NodeId self;
     private final BiConsumer<Level, String> log;
     private Optional<NodeId> leader = Optional.empty();
-
-    /** The last suspected node and the reason. */
+    /** Why the failure detector last suspected a node; empty once the leader has changed. */
     private String suspicion = "";
 
     /** The term and time of the last warning that the leadership is at risk. */
@@ -64,12 +92,11 @@ final class OperatorLog implements NodeListener {
     private final Set<NodeId> connected = new TreeSet<>();
     private final Map<NodeId, Long> processes = new HashMap<>();
     private final Map<NodeId, String> states = new HashMap<>();
-
     private final Runnable onChange;
     /** Why the log keeps this node from leading; empty if it does not. */
     private String ineligibleReason = "";
 
-    /** @param onChange run when this node starts or stops serving */
+    /** Creates a log that also runs {@code onChange} whenever this node starts or stops serving. */
     OperatorLog(NodeId self, BiConsumer<Level, String> log, Runnable onChange) {
         this.self = self;
         this.log = log;
@@ -78,59 +105,79 @@ final class OperatorLog implements NodeListener {
 
     /** Translates a reason code into text. */
     private static String describe(String reason) {
+        if (reason.startsWith(BEHIND_BY)) {
+            return CATCHING_UP + " on " + reason.substring(BEHIND_BY.length()) + " log entries";
+        }
         return REASONS.getOrDefault(reason, reason.replace('-', ' '));
+    }
+
+    private void logAbout(Level level, NodeId node, String predicate) {
+        log.accept(level, "Node " + node.number() + " " + predicate + ".");
     }
 
     /** Logs an event of the election if it explains a change. */
     synchronized void logEvent(ElectionEvent event) {
         switch (event.kind()) {
-            case SUSPECT -> suspicion = ": " + event.node() + " " + describe(event.reason());
-            case LEADER -> leader(Optional.ofNullable(event.node()), event);
-            case AT_RISK -> atRisk(event);
+            case SUSPECT -> suspicion = event.reason();
+            case LEADER -> onLeaderChanged(Optional.ofNullable(event.node()), event);
+            case AT_RISK -> warnOfSlowMajority(event);
             case REVOKED ->
-                log.accept(
-                        Level.WARN,
-                        self + " is no longer coordinator (term " + event.term() + "): " + describe(event.reason()));
+                logAbout(
+                        PLANNED.contains(event.reason()) ? Level.INFO : Level.WARN,
+                        self,
+                        "is no longer the coordinator (term " + event.term() + "): " + describe(event.reason()));
             default -> {
                 // Other events do not explain a change.
             }
         }
     }
 
-    /** Warns once a minute in each term: on slow links every heartbeat is answered that late. */
-    private void atRisk(ElectionEvent event) {
+    /** Warns at most once a minute in each term, because on slow links every heartbeat is answered late. */
+    private void warnOfSlowMajority(ElectionEvent event) {
         if (event.term() != warnedTerm || event.nanos() - warnedNanos >= WARN_AGAIN_NANOS) {
             warnedTerm = event.term();
             warnedNanos = event.nanos();
-            log.accept(
+            logAbout(
                     Level.WARN,
-                    "no majority of nodes answers " + self + " promptly (it is connected with " + connected
-                            + "): sales wait for a majority, and its leadership ends if none answers within --timeout."
-                            + " If this warning repeats while sales succeed, the links are slow: raise --timeout");
+                    self,
+                    "gets no timely answer from a majority of the nodes (connected to " + connected
+                            + "). Sales wait for a majority, and the node loses leadership if none answers within"
+                            + " --timeout. If this warning repeats while sales succeed, the links are slow: raise"
+                            + " --timeout");
         }
     }
 
-    private void leader(Optional<NodeId> current, ElectionEvent event) {
+    private void onLeaderChanged(Optional<NodeId> current, ElectionEvent event) {
         Optional<NodeId> previous = leader;
         leader = current;
         if (current.isPresent()) {
-            log.accept(
+            logAbout(
                     Level.INFO,
-                    current.get() + (current.get().equals(self) ? " (this node)" : "")
-                            + " coordinates from now on, under term " + event.term()
-                            + (event.hearsay() ? ", as other nodes say" : ""));
-        } else if (previous.isPresent()) {
-            // The end of this node's own lead is already in the log.
-            if (!stopping && !previous.get().equals(self)) {
-                log.accept(Level.WARN, self + " knows no coordinator at this moment" + suspicion);
-            }
+                    current.get(),
+                    (current.get().equals(self) ? "(this node) " : "") + "is now the coordinator (term " + event.term()
+                            + ")" + (event.hearsay() ? ", according to other nodes" : ""));
+        } else if (previous.isPresent() && !stopping && !previous.get().equals(self)) {
+            // The end of this node's own leadership was already logged when it was revoked.
+            boolean planned = PLANNED.contains(suspicion) || isShuttingDown(previous.get());
+            logAbout(
+                    planned ? Level.INFO : Level.WARN,
+                    previous.get(),
+                    "is no longer the coordinator"
+                            + (suspicion.isEmpty()
+                                    ? ""
+                                    : ": " + describe(isShuttingDown(previous.get()) ? "closed" : suspicion))
+                            + ". Waiting for a new one");
         }
         suspicion = "";
     }
 
+    private boolean isShuttingDown(NodeId peer) {
+        return SHUTTING_DOWN.equals(states.get(peer));
+    }
+
     @Override
     public void servingStarted(long token, long applied) {
-        log.accept(Level.INFO, self + " serves under token " + token + ", with everything up to entry " + applied);
+        logAbout(Level.INFO, self, "now accepts sales (token " + token + ", log entry " + applied + ")");
         onChange.run();
     }
 
@@ -138,16 +185,18 @@ final class OperatorLog implements NodeListener {
     public void servingEnded(long token, String reason) {
         onChange.run();
         if (!reason.equals("token-taken-back")) {
-            log.accept(Level.INFO, self + " is not taking requests (token " + token + "): " + describe(reason));
+            logAbout(Level.INFO, self, "does not accept sales (token " + token + "): " + describe(reason));
         }
     }
 
     @Override
     public synchronized void eligibilityChanged(boolean eligible, String reason) {
         ineligibleReason = eligible ? "" : describe(reason);
-        log.accept(
+        logAbout(
                 Level.INFO,
-                "the log of " + self + (eligible ? " lets it lead: " : " keeps it from leading: ") + describe(reason));
+                self,
+                (eligible ? "can now become the coordinator: " : "cannot become the coordinator for now: ")
+                        + describe(reason));
     }
 
     /** Returns why the log keeps this node from leading; empty if it does not. */
@@ -159,35 +208,46 @@ final class OperatorLog implements NodeListener {
     public synchronized void linkChanged(NodeId peer, boolean up) {
         if (up) {
             connected.add(peer);
-            log.accept(Level.INFO, peer + " is here: connected");
+            log.accept(Level.INFO, "Connected to node " + peer.number() + ".");
         } else if (!stopping) {
             connected.remove(peer);
             disconnected.add(peer);
-            log.accept(Level.WARN, peer + " is gone: the connection with it ended");
+            if (isShuttingDown(peer)) {
+                logAbout(Level.INFO, peer, "has shut down");
+            } else {
+                log.accept(
+                        Level.WARN,
+                        "Lost the connection to node " + peer.number() + ". Check that it is running and reachable.");
+            }
         }
     }
 
-    /** Logs whether a node that reconnects was restarted or paused, and what it reports about itself. */
+    /** Logs whether a node that reconnects was restarted or paused, and any change in the status that it reports. */
     @Override
     public synchronized void peerReported(NodeId peer, long process, String state) {
         Long before = process == 0 ? null : processes.put(peer, process);
         if (before != null && disconnected.remove(peer)) {
-            log.accept(
+            logAbout(
                     Level.INFO,
-                    peer
-                            + (before == process
-                                    ? " is the same process as before: it was paused, or cut off"
-                                    : " was started anew"));
+                    peer,
+                    before == process ? "is back without a restart, so it was paused or cut off" : "has restarted");
         }
-        if (!state.equals(states.put(peer, state)) && !(before == null && state.isEmpty())) {
-            String printable = state.replaceAll("\\p{Cntrl}", " ");
-            log.accept(
-                    state.isEmpty() ? Level.INFO : Level.WARN,
-                    peer + " says of itself: " + (state.isEmpty() ? "all is well" : printable));
+        if (state.equals(states.put(peer, state)) || (before == null && state.isEmpty())) {
+            return;
+        }
+        if (state.isEmpty()) {
+            logAbout(Level.INFO, peer, "is healthy");
+        } else if (state.equals(SHUTTING_DOWN)) {
+            logAbout(Level.INFO, peer, "is shutting down");
+        } else {
+            logAbout(
+                    ROUTINE_STATES.stream().anyMatch(state::startsWith) ? Level.INFO : Level.WARN,
+                    peer,
+                    "reports that it cannot become the coordinator for now: " + state.replaceAll("\\p{Cntrl}", " "));
         }
     }
 
-    /** Stops logging lost connections: from now on, this node causes them by stopping. */
+    /** Stops logging lost connections, because from now on this node's own shutdown causes them. */
     synchronized void markStopping() {
         stopping = true;
     }

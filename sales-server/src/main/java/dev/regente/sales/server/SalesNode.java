@@ -117,11 +117,14 @@ public final class SalesNode implements AutoCloseable {
         if (!settings.skipWarmUp && !WARMED_UP.getAndSet(true)) {
             checkBeforeWarmUp(settings, election);
             LOG.info(
-                    "{} is warming up the JVM for a few seconds, so that its first failover is fast",
-                    election.config().self());
+                    "Node {} is warming up the JVM for a few seconds, so that its first failover is fast",
+                    election.config().self().number());
             ServerWarmUp.run(settings.zone);
         }
-        LOG.info("{} is starting with the data directory {}", election.config().self(), settings.data);
+        LOG.info(
+                "Node {} is starting with the data directory {}",
+                election.config().self().number(),
+                settings.data);
         RestoredCluster.read(settings.data)
                 .flatMap(restored -> restored.peersWarning(settings.options(), settings.data))
                 .ifPresent(advice -> LOG.warn("{}: {}", election.config().self(), advice));
@@ -306,9 +309,15 @@ public final class SalesNode implements AutoCloseable {
         } else if (event.kind() == ElectionEvent.Kind.EXPLAIN
                 && event.explanation().key().equals(Explanation.NON_VOTING)
                 && !event.explanation().toString().equals(lastNonVotingReason)) {
-            // The node looks healthy from outside, and only an operator can help.
             lastNonVotingReason = event.explanation().toString();
-            LOG.warn("{} cannot vote, lead or copy data: {}", event.node(), lastNonVotingReason);
+            boolean isFirstStart = event.explanation()
+                    .detail("reason")
+                    .filter(reason -> reason.startsWith("a new disk"))
+                    .isPresent();
+            if (!isFirstStart) {
+                // The node looks healthy from outside, and only an operator can help.
+                LOG.warn("Node {}: {}", settings.id, event.explanation().toSentence());
+            }
         }
         log.onElection(event);
     }
@@ -325,12 +334,15 @@ public final class SalesNode implements AutoCloseable {
      * Tells the peers why this node cannot lead, whenever that changes, so that their logs can explain what happens.
      */
     private void publishState() {
-        String state = stopping ? "it is stopped" : log.trouble().orElse(operatorLog.ineligibleReason());
-        if (failure.isDone()) {
-            state = "it gives up: " + failure.join();
-        }
-        if (!state.equals(publishedState.getAndSet(state))) {
-            log.reportState(state);
+        // Without the lock, the housekeeping thread could overwrite the final status of a shutdown with an older one.
+        synchronized (publishedState) {
+            String state = stopping ? OperatorLog.SHUTTING_DOWN : log.trouble().orElse(operatorLog.ineligibleReason());
+            if (failure.isDone()) {
+                state = "it has failed and is exiting: " + failure.join();
+            }
+            if (!state.equals(publishedState.getAndSet(state))) {
+                log.reportState(state);
+            }
         }
     }
 

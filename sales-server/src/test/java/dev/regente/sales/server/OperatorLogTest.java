@@ -31,12 +31,12 @@ class OperatorLogTest {
         log.linkChanged(N3, true);
         assertThat(lines)
                 .containsExactly(
-                        "INFO n3 coordinates from now on, under term 1",
-                        "WARN n1 knows no coordinator at this moment: n3 no longer answers: its process ended or is paused,"
-                                + " or the network broke",
-                        "WARN n3 is gone: the connection with it ended",
-                        "INFO n2 coordinates from now on, under term 2",
-                        "INFO n3 is here: connected");
+                        "INFO Node 3 is now the coordinator (term 1).",
+                        "WARN Node 3 is no longer the coordinator: its connection closed, so it may have crashed or been"
+                                + " cut off. Waiting for a new one.",
+                        "WARN Lost the connection to node 3. Check that it is running and reachable.",
+                        "INFO Node 2 is now the coordinator (term 2).",
+                        "INFO Connected to node 3.");
     }
 
     @Test
@@ -46,8 +46,8 @@ class OperatorLogTest {
         on(ElectionEvent.Kind.LEADER, null, 0, "quorum-lost");
         assertThat(lines)
                 .containsExactly(
-                        "INFO n1 (this node) coordinates from now on, under term 4",
-                        "WARN n1 is no longer coordinator (term 4): no majority of nodes answered in time");
+                        "INFO Node 1 (this node) is now the coordinator (term 4).",
+                        "WARN Node 1 is no longer the coordinator (term 4): a majority of the nodes did not answer in time.");
     }
 
     /** To explain an outage, operators need to know whether a node died or was paused, and what it reported before. */
@@ -61,12 +61,12 @@ class OperatorLogTest {
         log.peerReported(N2, 8, "");
         assertThat(lines)
                 .containsExactly(
-                        "WARN n2 is gone: the connection with it ended",
-                        "INFO n2 is the same process as before: it was paused, or cut off",
-                        "WARN n2 says of itself: its disk is full",
-                        "WARN n2 is gone: the connection with it ended",
-                        "INFO n2 was started anew",
-                        "INFO n2 says of itself: all is well");
+                        "WARN Lost the connection to node 2. Check that it is running and reachable.",
+                        "INFO Node 2 is back without a restart, so it was paused or cut off.",
+                        "WARN Node 2 reports that it cannot become the coordinator for now: its disk is full.",
+                        "WARN Lost the connection to node 2. Check that it is running and reachable.",
+                        "INFO Node 2 has restarted.",
+                        "INFO Node 2 is healthy.");
     }
 
     /** On slow links the leadership is at risk after every heartbeat. */
@@ -75,9 +75,31 @@ class OperatorLogTest {
         for (long millis = 0; millis < 90_000; millis += 100) {
             log.logEvent(new ElectionEvent(ElectionEvent.Kind.AT_RISK, N1, 4, false, "", null, millis * 1_000_000, 0));
         }
-        assertThat(lines).hasSize(2).allMatch(line -> line.startsWith("WARN no majority of nodes answers n1"));
+        assertThat(lines)
+                .hasSize(2)
+                .allMatch(line -> line.startsWith("WARN Node 1 gets no timely answer from a majority"));
         log.logEvent(new ElectionEvent(ElectionEvent.Kind.AT_RISK, N1, 5, false, "", null, 90_000_000_000L, 0));
         assertThat(lines).hasSize(3);
+    }
+
+    @Test
+    void gracefulShutdownOfPeerIsNoWarningButItsNextCrashIs() {
+        on(ElectionEvent.Kind.LEADER, N3, 1, "heard");
+        log.peerReported(N3, 7, OperatorLog.SHUTTING_DOWN);
+        on(ElectionEvent.Kind.SUSPECT, N3, 0, "connection-closed");
+        on(ElectionEvent.Kind.LEADER, null, 0, "connection-closed");
+        log.linkChanged(N3, false);
+        log.peerReported(N3, 8, "");
+        log.linkChanged(N3, false);
+        assertThat(lines)
+                .containsExactly(
+                        "INFO Node 3 is now the coordinator (term 1).",
+                        "INFO Node 3 is shutting down.",
+                        "INFO Node 3 is no longer the coordinator: it is shutting down. Waiting for a new one.",
+                        "INFO Node 3 has shut down.",
+                        "INFO Node 3 has restarted.",
+                        "INFO Node 3 is healthy.",
+                        "WARN Lost the connection to node 3. Check that it is running and reachable.");
     }
 
     @Test
