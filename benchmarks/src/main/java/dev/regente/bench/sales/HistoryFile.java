@@ -15,7 +15,7 @@ import java.util.Map;
 
 /**
  * Writes a history in Jepsen's EDN format for external checkers. Each request has one map for its start and one for its
- * end, in time order. {@code docs/simulator/finding-failures.md} describes the format.
+ * end, in time order. {@code docs/sales/outside-checkers.md} describes the format.
  *
  * <p>Each sale is modelled as a register that is 0 until the sale is recorded, and then 1. Recording a sale is a
  * compare-and-set.

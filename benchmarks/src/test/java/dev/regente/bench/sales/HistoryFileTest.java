@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Reads histories from their files alone, and judges them. */
+/** Parses history files back, and checks that they alone are enough to decide linearizability. */
 class HistoryFileTest {
     private static final Pattern LINE =
             Pattern.compile("\\{:process (\\d+), :type :(invoke|ok|info), :f :(cas|read|count),"

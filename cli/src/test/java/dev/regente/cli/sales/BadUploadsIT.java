@@ -35,7 +35,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three servers with the launcher's heap get the most costly files, while a seller goes on selling. */
+/** Uploads the most expensive files to three servers with the default heap, and checks that sales continue. */
 class BadUploadsIT {
     private static final String TYPE = "application/vnd.openxmlformats-officedocument.spreadsheetml.";
     private static final String SHARED = "<c t='s'><v>0</v></c>";

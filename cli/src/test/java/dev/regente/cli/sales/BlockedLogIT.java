@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Sales servers whose log blocks, as a pipe does that nobody reads. */
+/** Checks that sales servers keep working while their log output blocks, as it does on a pipe that nobody reads. */
 class BlockedLogIT {
     @Test
     void serversElectAndSellWhileTheirLogIsBlocked() throws Exception {

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The import on the manager's page, from the choice of a file until its sales are taken back. */
+/** Tests the import on the manager's page, from choosing a file to voiding its sales. */
 class ImportPageIT extends PagesFixture {
     @TempDir
     private Path directory;

@@ -3,7 +3,7 @@ package dev.regente.cli.sales;
 import dev.regente.page.Browser;
 import java.time.LocalDate;
 
-/** The manager's page in Portuguese, as tests use it, with the totals of the sample data. */
+/** A page object for the manager's page in Portuguese, with the expected totals of the sample data. */
 record ManagerPage(Browser browser) {
     /** Logs in, and shows the sales of all dates. */
     void logIn(String address) {

@@ -5,7 +5,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 
-/** Each test starts with a new browser profile that prefers Portuguese. */
+/** The base class of the browser tests. Each test starts with a new browser profile that prefers Portuguese. */
 @Tag("browser")
 abstract class PagesFixture {
     static RealCluster cluster;

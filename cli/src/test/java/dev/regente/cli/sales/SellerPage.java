@@ -2,7 +2,7 @@ package dev.regente.cli.sales;
 
 import dev.regente.page.Browser;
 
-/** The page to sell with, in Portuguese, as tests use it. */
+/** A page object for the seller's page in Portuguese. */
 record SellerPage(Browser browser) {
     static final String ANA = "45678901234";
     static final String JOAO = "12345678901";

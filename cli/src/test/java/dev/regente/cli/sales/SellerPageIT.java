@@ -14,7 +14,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.openqa.selenium.Keys;
 
-/** The page to sell with, in Chromium. Each test finds its own sales by their notes. */
+/** Tests the seller's page in Chromium. Each test identifies its own sales by their notes. */
 class SellerPageIT extends PagesFixture {
     private static SalesClient manager;
 

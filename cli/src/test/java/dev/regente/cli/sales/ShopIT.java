@@ -18,7 +18,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.openqa.selenium.Keys;
 
-/** The pages in a shop, with its scanners, phones and wrong clocks. Each test finds its own sales by their notes. */
+/**
+ * Tests the pages under shop conditions: barcode scanners, phones and wrong clocks. Each test identifies its own sales
+ * by their notes.
+ */
 class ShopIT extends PagesFixture {
     private static SalesClient manager;
     private static LocalDate today;

@@ -33,8 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /**
- * The text interface in Portuguese, step by step as courses use it, over HTTPS, with real processes that are killed
- * meanwhile.
+ * Follows the course's walk-through of the Portuguese text interface, over HTTPS, while server processes are killed.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class WalkThroughIT {

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The classes of appendix "Error Codes" of PostgreSQL's documentation. */
+/** Checks which PostgreSQL error codes count as transient, and the advice for each. */
 class PostgresErrorsTest {
 
     @ParameterizedTest

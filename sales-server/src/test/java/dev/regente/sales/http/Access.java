@@ -22,8 +22,8 @@ import java.util.TreeSet;
 import java.util.UUID;
 
 /**
- * Finds out who may call each route, by calling each as nobody, as a seller and as a manager. The server needs the
- * sample data and the controls of a demonstration.
+ * Builds the table of who may call each route, by calling it anonymously, as a seller and as a manager. The server
+ * needs the sample data and the demo controls.
  */
 public final class Access {
     private static final ObjectMapper JSON = new ObjectMapper();

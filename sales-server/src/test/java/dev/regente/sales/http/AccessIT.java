@@ -14,7 +14,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The page on security says who may call each route. {@code -Dregente.docs.rewrite=true} writes its table anew. */
+/** Checks the security page's table of who may call each route. {@code -Dregente.docs.rewrite=true} regenerates it. */
 class AccessIT {
     @TempDir
     Path dir;

@@ -21,7 +21,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One client uses up its own allowance, and nobody else's, also through a follower. */
+/** Checks that a client exhausts only its own login and account limits, even when it goes through a follower. */
 class ClientLimitsIT {
     @TempDir
     Path dir;

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node that is not the coordinator: redirects, forwards one hop, or answers with old data. */
+/** Checks how a follower handles requests: it redirects them, forwards them once, or answers with stale data. */
 class FollowerIT {
     @TempDir
     Path one;

@@ -3,7 +3,7 @@ package dev.regente.sales.http;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The same tests with a shared PostgreSQL. */
+/** Runs {@link ListsIT} with a shared PostgreSQL database. */
 class ListsOnPostgresIT extends ListsIT {
     @BeforeAll
     static void startPostgres() {

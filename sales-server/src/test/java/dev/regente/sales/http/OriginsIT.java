@@ -17,7 +17,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What pages of other sites can do in the browser of a visitor who reaches the server: nothing. */
+/** Checks that pages of other sites cannot use a visitor's browser to change anything on the server. */
 class OriginsIT {
     @TempDir
     Path dir;

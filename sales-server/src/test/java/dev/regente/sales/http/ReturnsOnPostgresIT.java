@@ -3,7 +3,7 @@ package dev.regente.sales.http;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeAll;
 
-/** The same tests with a shared PostgreSQL. */
+/** Runs {@link ReturnsIT} with a shared PostgreSQL database. */
 class ReturnsOnPostgresIT extends ReturnsIT {
     @BeforeAll
     static void startPostgres() {

@@ -39,7 +39,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The test sends notices in place of the replica, and checks the answers. */
+/** Tests {@link ReplicatedLog} by injecting the notices that the replica would publish. */
 class ReplicatedLogTest {
     private static final Value.Bytes NOTHING = Value.of(new byte[0]);
     private static final int COMPACTION = 100;

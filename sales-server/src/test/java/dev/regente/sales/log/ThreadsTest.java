@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 
-/** No failure stays in its thread, except an exception of a task that is repeated. */
+/**
+ * Checks that failures of background threads reach the uncaught exception handler, and that a periodic task survives an
+ * exception.
+ */
 class ThreadsTest {
     private final List<Throwable> uncaught = new CopyOnWriteArrayList<>();
 

@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Every role at every route, as the page on security says: on the coordinator, on a follower, after a fail-over. */
+/** Checks the security page's access table on the coordinator, on a follower, and after a failover. */
 class AccessOnEveryNodeIT {
     @TempDir
     Path dir;

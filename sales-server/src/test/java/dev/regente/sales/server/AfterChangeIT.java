@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
-/** What comes after a change of the members: old disks, restores, and options that are out of date. */
+/** Tests recovery after a membership change: old disks, restored backups and outdated options. */
 class AfterChangeIT {
     /** The sales of the demonstration. */
     private static final int SAMPLES = 9;

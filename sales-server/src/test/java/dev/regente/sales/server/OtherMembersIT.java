@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The machines of the sales system are replaced while it records sales. */
+/** Replaces the machines of a sales cluster while it records sales. */
 class OtherMembersIT {
     private static final int MACHINES = 6;
 

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A rolling update stops the next node as soon as {@code /health/ready} answers 200. */
+/** Checks that it is safe for a rolling update to stop the next node as soon as {@code /health/ready} answers 200. */
 class ReadinessIT {
     private static TestCluster.Answer ready(TestCluster cluster, int id) throws Exception {
         return TestCluster.ask(cluster.uri(id, "/health/ready"), "GET", null, "");

@@ -18,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Sample data that was loaded for a trial, and is then served to other machines. */
+/** Checks what happens to the sample manager when a trial's data is later served to other machines. */
 class SampleManagerIT {
     private static final String ROSA = "11122233344";
 

@@ -13,7 +13,7 @@ import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.junit.jupiter.api.Test;
 
-/** Responses whose connection has ended. */
+/** Tests writing a response after its connection has closed. */
 class ExchangeTest {
     /** Fails like a response of Jetty after another thread ended the exchange. */
     private static final Response GONE = mock(Response.class, any -> {

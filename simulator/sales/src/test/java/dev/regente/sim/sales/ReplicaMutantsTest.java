@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Each rule is needed: without it some storm breaks a promise. Seeds are tried from 1 on, so the outcome is fixed. */
+/**
+ * Shows that each safety rule is needed: without it, some workload violates a guarantee. Seeds are tried in order from
+ * 1, so the outcome is deterministic.
+ */
 @Tag("slow")
 class ReplicaMutantsTest {
 

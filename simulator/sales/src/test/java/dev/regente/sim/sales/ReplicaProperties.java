@@ -15,9 +15,8 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * Under an election that promises only one holder per token: {@link ReplicaChecker}'s promises hold at every moment, and
- * when the faults stop, the highest token serves and its proposal is applied everywhere within {@link
- * AbstractElection#CALM_NANOS}.
+ * Checks replicas under an election that guarantees only one holder per token. The properties of {@link ReplicaChecker}
+ * always hold, and within {@link AbstractElection#CALM_NANOS} after the faults a proposal is applied on every node.
  */
 class ReplicaProperties {
     @Property(tries = 20, shrinking = ShrinkingMode.OFF)

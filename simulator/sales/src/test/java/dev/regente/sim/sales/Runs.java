@@ -1,6 +1,6 @@
 package dev.regente.sim.sales;
 
-/** The size of the long form of the tests. */
+/** The number of runs in the long variant of the tests. */
 final class Runs {
     private Runs() {}
 

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Drawn scenarios for the systems of this package. */
+/** Generates random scenarios for the simulated sales systems. */
 final class SalesScenarios {
     private static final long SECOND = 1_000_000_000L;
     private static final FaultSchedules.Limits FAULTS = new FaultSchedules.Limits(10, 15_000_000_000L, false, true);

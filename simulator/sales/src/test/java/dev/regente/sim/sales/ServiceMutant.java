@@ -4,7 +4,7 @@ import dev.regente.sales.replica.ReplicaRule;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Mistakes of a sales service that its clients can see. The judge of histories must find each. */
+/** Deliberate bugs in the sales service that clients can observe. The linearizability check must find each one. */
 enum ServiceMutant {
     /** A node that believes that it is the coordinator answers reads without asking a majority. */
     READ_WITHOUT_ROUND,

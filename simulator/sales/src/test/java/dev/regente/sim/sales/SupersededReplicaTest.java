@@ -13,7 +13,7 @@ import dev.regente.sim.scenario.Scenario;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** A running replica hears at any moment of a storm that a clone has acted in its name. */
+/** Tells a running replica, at random moments, that a clone has acted under its id, and checks that nothing is lost. */
 class SupersededReplicaTest {
     @Test
     void logStaysSafeAndTheReplicaVotesAgain() {

@@ -9,7 +9,7 @@ import dev.regente.sim.run.SystemRun;
 import dev.regente.sim.scenario.Scenario;
 import java.util.List;
 
-/** The sales service with one mistake. */
+/** The simulated sales service with one deliberate bug; see {@link ServiceMutant}. */
 final class WrongService extends SalesService {
     private final ServiceMutant mutant;
 
