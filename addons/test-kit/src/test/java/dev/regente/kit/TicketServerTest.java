@@ -73,7 +73,7 @@ class TicketServerTest {
                         "no-number-twice at ",
                         "mvn test -Dtest=TicketServerTest#duplicateNumbersAreFoundAndTheirRunCanBeReplayed -Dregente.replay=",
                         "what happened:",
-                        "makes known Handed");
+                        "publishes Handed");
         System.setProperty("regente.replay", message.replaceAll("(?s).*-Dregente\\.replay=(\\S+).*", "$1"));
         try {
             assertThat(failure(() -> cluster(false).runs(10))).startsWith("no-number-twice at ");
