@@ -75,6 +75,11 @@ public class LeaderOnlyConfiguration {
     }
 
     @Bean
+    static SchedulerCalls regenteSchedulerCalls() {
+        return new SchedulerCalls();
+    }
+
+    @Bean
     LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         return target -> elections.getIfUnique() instanceof Election election
                 ? jobs.mainGroup().transfer(election, target)

@@ -3,7 +3,6 @@ package dev.regente.election.spring;
 import dev.regente.election.schedule.ScheduledJob;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +22,6 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.config.ScheduledTask;
-import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.ReflectionUtils;
 
 /** A {@link LeaderOnly} method of one bean, and its job if it has a schedule with fixed times. */
@@ -319,30 +317,8 @@ final class LeaderOnlyMethod {
         }
     }
 
-    /**
-     * Whether Spring's scheduler makes the present call, and not the application. Both call the same bean, so only the stack tells
-     * them apart: the scheduler's task calls this method itself, without a method of the application between them.
-     */
+    /** Returns whether the current call comes from Spring's scheduler, or repeats such a call. */
     boolean isCalledByScheduler() {
-        if (CALLED_AGAIN.get() == this) {
-            return true;
-        }
-        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
-                .walk(frames -> {
-                    StackWalker.StackFrame callee = null;
-                    for (StackWalker.StackFrame frame : (Iterable<StackWalker.StackFrame>) frames::iterator) {
-                        if (frame.getDeclaringClass() == ScheduledMethodRunnable.class) {
-                            return callee != null && isThisMethod(callee);
-                        }
-                        callee = frame;
-                    }
-                    return false;
-                });
-    }
-
-    private boolean isThisMethod(StackWalker.StackFrame frame) {
-        Class<?> type = frame.getDeclaringClass();
-        return frame.getMethodName().equals(method.getName())
-                && (method.getDeclaringClass().isAssignableFrom(type) || Proxy.isProxyClass(type));
+        return CALLED_AGAIN.get() == this || SchedulerCalls.isCalling(method);
     }
 }

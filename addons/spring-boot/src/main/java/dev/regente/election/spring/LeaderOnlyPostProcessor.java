@@ -99,6 +99,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
                     .map(each -> new LeaderOnlyMethod(proxy, called, name, each.getKey(), each.getValue()))
                     .toList();
             if (!withSchedule.isEmpty()) {
+                SchedulerCalls.requireWrappedProcessors(beans);
                 scheduled.put(called, proxy);
             }
             jobs.getObject().add(withSchedule);

@@ -1,11 +1,13 @@
 package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
@@ -15,11 +17,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 
 /** Tests jobs with Spring's scheduler: the one that is used with virtual threads, which has one thread for all fixed delays. */
@@ -170,5 +174,79 @@ class SchedulerTest {
             assertThat(next()).isEqualTo("slow");
             assertThat(context.isActive()).isTrue();
         }
+    }
+
+    /** An ordinary scheduled method that calls a job of its own bean through the proxy. */
+    static class Indirect extends Scheduler {
+        @Autowired
+        ObjectProvider<Indirect> self;
+
+        @Scheduled(fixedDelay = 3_600_000)
+        public void trigger() {
+            self.getObject().rare();
+        }
+
+        @Scheduled(cron = "0 0 0 29 2 *")
+        @LeaderOnly
+        public void rare() {
+            RUNS.add("rare " + CurrentSlot.get().isPresent());
+        }
+    }
+
+    @Test
+    void callFromAnotherScheduledMethodRunsAtOnceWithoutSlot() throws Exception {
+        try (var context =
+                TestContext.start(FakeElection.leading(), Indirect.class, "regente.slots", directory.toString())) {
+            assertThat(next()).isEqualTo("rare false");
+            assertThat(context.isActive()).isTrue();
+        }
+    }
+
+    static class OwnProcessor {
+        @Bean
+        static ScheduledAnnotationBeanPostProcessor processor() {
+            return new Subclass();
+        }
+
+        @Bean
+        Jobs jobs() {
+            return new Jobs();
+        }
+
+        static class Subclass extends ScheduledAnnotationBeanPostProcessor {}
+    }
+
+    @Test
+    void applicationMayHaveItsOwnProcessorAndCancelTasksThroughIt() throws Exception {
+        try (var context =
+                TestContext.start(FakeElection.leading(), OwnProcessor.class, "regente.slots", directory.toString())) {
+            assertThat(List.of(next(), next())).containsOnly("each true");
+            var processor = context.getBean(OwnProcessor.Subclass.class);
+            int tasks = processor.getScheduledTasks().size();
+            processor.postProcessBeforeDestruction(context.getBean(Jobs.class), "jobs");
+            assertThat(processor.getScheduledTasks()).hasSize(tasks - 2);
+        }
+    }
+
+    static class FinalProcessor {
+        @Bean
+        static ScheduledAnnotationBeanPostProcessor processor() {
+            return new Subclass();
+        }
+
+        @Bean
+        Jobs jobs() {
+            return new Jobs();
+        }
+
+        static final class Subclass extends ScheduledAnnotationBeanPostProcessor {}
+    }
+
+    @Test
+    void processorWhoseCallsCannotBeRecognisedFailsTheStart() {
+        assertThatThrownBy(() -> TestContext.start(FakeElection.leading(), FinalProcessor.class))
+                .rootCause()
+                .hasMessageContaining("FinalProcessor$Subclass")
+                .hasMessageContaining("not final");
     }
 }
