@@ -12,13 +12,15 @@ import java.sql.SQLException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the slots of jobs in a database table: a few rows for each job. The table is looked up, and created if it is missing, at the first
- * use of the {@code DataSource}. Immutable and thread-safe.
+ * use of the {@code DataSource}. Its settings are immutable, and it is thread-safe.
  */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */
@@ -29,6 +31,8 @@ public final class JdbcSlots implements SlotStore {
     private final TablePlace place;
     /** What the keys of the rows begin with. */
     private final String prefix;
+
+    private final Set<String> localJobs = ConcurrentHashMap.newKeySet();
 
     /** Ends a transaction before its work, because another node has taken the slot. */
     private static final class NotTaken extends SQLException {
@@ -92,6 +96,11 @@ public final class JdbcSlots implements SlotStore {
     /** The statement that creates the table, if you create your tables yourself. */
     public String tableDefinition() {
         return Tables.slotsDefinition(place.qualify(table));
+    }
+
+    /** Returns the names of the jobs that were created with this object. */
+    Set<String> localJobs() {
+        return localJobs;
     }
 
     private Table table() throws SQLException {

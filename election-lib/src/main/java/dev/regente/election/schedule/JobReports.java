@@ -6,6 +6,7 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.loop.Log;
 import dev.regente.election.schedule.kernel.DueSlots;
 import dev.regente.election.schedule.kernel.JobNotices;
+import dev.regente.election.schedule.kernel.JobSettings.Mode;
 import dev.regente.election.schedule.kernel.Row.Run;
 import dev.regente.election.schedule.kernel.SlotKernel.Outcome;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class JobReports implements JobNotices {
     private volatile @Nullable String trouble;
 
     private @Nullable LeaderElection election;
+    private volatile Predicate<Throwable> isLoggedElsewhere = failure -> false;
     private String lastFailure = "";
     private long comparedFingerprint;
 
@@ -44,6 +47,10 @@ final class JobReports implements JobNotices {
     void setListener(JobListener receiver) {
         listener = receiver;
         tell(it -> it.added(job));
+    }
+
+    void setLoggedElsewhere(Predicate<Throwable> predicate) {
+        isLoggedElsewhere = predicate;
     }
 
     void setElection(LeaderElection ofPoll) {
@@ -65,8 +72,8 @@ final class JobReports implements JobNotices {
     }
 
     /** Keeps the reason why no slot runs, and logs it if it is a new one: the next poll is only a second away. */
-    void setTrouble(@Nullable String now) {
-        if (now != null && !now.equals(trouble)) {
+    void setTrouble(@Nullable String now, boolean isLogged) {
+        if (now != null && !isLogged && !now.equals(trouble)) {
             LOG.warn("{}: {}", job, now);
         }
         trouble = now;
@@ -80,10 +87,34 @@ final class JobReports implements JobNotices {
         return "the slot " + slot + " has failed, and the later ones wait while it is tried again: " + lastFailure;
     }
 
-    void ran(Instant slot, SlotWork.Result result) {
+    void ran(Instant slot, Mode mode, SlotWork.Result result) {
+        logFailure(slot, mode, result);
         lastFailure = String.valueOf(result.thrown());
         if (result.outcome() != Outcome.UNFINISHED || result.thrown() != null) {
             tell(it -> it.ran(job, slot, result.time(), result.thrown()));
+        }
+    }
+
+    private void logFailure(Instant slot, Mode mode, SlotWork.Result result) {
+        Throwable failure = result.thrown();
+        if (failure == null || failure instanceof InterruptedException) {
+            return;
+        }
+        String consequence;
+        if (failure instanceof PartialCommitException) {
+            consequence = "This instance has stopped the job";
+        } else if (result.outcome() == Outcome.ENDED) {
+            consequence = "It will not be retried";
+        } else if (mode == Mode.PLAIN) {
+            consequence = "It will be retried, and later runs wait for it";
+        } else {
+            consequence = "It will be retried. (If only the reply to its commit was lost, Regente notices that and does"
+                    + " not repeat it.)";
+        }
+        if (isLoggedElsewhere.test(failure)) {
+            LOG.info("{}: the run scheduled for {} did not succeed. {}", job, slot, consequence);
+        } else {
+            LOG.error("{}: the run scheduled for {} failed. {}", job, slot, consequence, failure);
         }
     }
 

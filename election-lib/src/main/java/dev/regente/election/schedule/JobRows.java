@@ -36,6 +36,13 @@ final class JobRows {
         this.store = store;
     }
 
+    /** Records that this process has the job, so that it is not mistaken for the former name of another one. */
+    void registerLocally() {
+        if (store instanceof JdbcSlots database) {
+            database.localJobs().add(job);
+        }
+    }
+
     String job() {
         return job;
     }
@@ -125,7 +132,8 @@ final class JobRows {
                 if (row.endsWith(SCHEDULE) && !row.equals(name(RowKey.SCHEDULE))) {
                     String other = row.substring(0, row.length() - SCHEDULE.length());
                     store.read(other)
-                            .filter(last -> last.token() > 0)
+                            .filter(last ->
+                                    last.token() > 0 && !database.localJobs().contains(other))
                             .ifPresent(last -> others.put(other, last.time()));
                 }
             }

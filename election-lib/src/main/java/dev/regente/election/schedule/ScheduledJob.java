@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,6 +113,7 @@ public final class ScheduledJob {
         this.name = name;
         this.schedule = Objects.requireNonNull(schedule, "schedule");
         this.rows = new JobRows(name, Objects.requireNonNull(slots, "slots"));
+        this.rows.registerLocally();
         this.reports = new JobReports(name, schedule);
         this.lock = new LockHost(rows, reports, this::warnOfOverrun);
         this.work = work;
@@ -187,6 +189,15 @@ public final class ScheduledJob {
     /** Sets the receiver of the results of this job. */
     public ScheduledJob listener(JobListener receiver) {
         reports.setListener(Objects.requireNonNull(receiver, "listener"));
+        return this;
+    }
+
+    /**
+     * Names the exceptions of the work that other code logs, such as a framework's error handler. For these the job logs
+     * no error, but only a line at INFO that says whether the run is retried. By default the job logs all exceptions.
+     */
+    public ScheduledJob failuresLoggedElsewhere(Predicate<Throwable> isLogged) {
+        reports.setLoggedElsewhere(Objects.requireNonNull(isLogged, "failuresLoggedElsewhere"));
         return this;
     }
 
@@ -295,6 +306,9 @@ public final class ScheduledJob {
         /** Why a slot could not run in this poll, or null. */
         private @Nullable String trouble;
 
+        /** Whether the trouble is a failed run, which has been logged already. */
+        private boolean isTroubleLogged;
+
         Poll(LeaderElection election) {
             this.election = election;
         }
@@ -323,13 +337,14 @@ public final class ScheduledJob {
             }
             if (trouble == null && kernel.failedSlot() != null) {
                 trouble = reports.holdsUp(kernel.failedSlot());
+                isTroubleLogged = true;
             } else if (trouble == null && kernel.blockingFutureSlot() != null) {
                 trouble = "no slot runs until after " + kernel.blockingFutureSlot()
                         + ", which is taken already. The clock of this"
                         + " node is behind, or that of an earlier leader was ahead";
             }
             if (trouble != null || !kernel.hasTokenConflict()) {
-                reports.setTrouble(trouble);
+                reports.setTrouble(trouble, isTroubleLogged);
             }
         }
 
@@ -354,19 +369,20 @@ public final class ScheduledJob {
                 Thread.currentThread().interrupt();
             }
             running = new Running(slot.run().slot(), LockHost.millis());
-            SlotWork.Result result = work.run(name, rows.name(slot.key()), slot, lock.limit(), repeatInterrupted);
+            SlotWork.Result result = work.run(rows.name(slot.key()), slot, lock.limit(), repeatInterrupted);
             running = null;
             kernel.workEnded(result.outcome(), result.time());
             if (result.outcome() == Outcome.ENDED || result.outcome() == Outcome.COMMITTED) {
                 ran++;
-                reports.setTrouble(trouble);
+                reports.setTrouble(trouble, isTroubleLogged);
             }
-            reports.ran(slot.run().slot(), result);
+            reports.ran(slot.run().slot(), work.mode(), result);
             if (result.thrown() instanceof PartialCommitException partial) {
                 stoppedBecause = partial.getMessage();
             } else if (work.mode() == Mode.IN_TRANSACTION && result.thrown() != null) {
                 failures.recordFailure(slot.run().slot(), LockHost.millis());
-                trouble = "its transaction failed, and is tried again: " + result.thrown();
+                trouble = "its transaction failed and will be retried: " + result.thrown();
+                isTroubleLogged = true;
             }
         }
 
@@ -389,7 +405,8 @@ public final class ScheduledJob {
             try {
                 kernel.storeFailed();
                 trouble = "its slots cannot be read or written now: " + failure;
-                reports.setTrouble(trouble);
+                isTroubleLogged = false;
+                reports.setTrouble(trouble, isTroubleLogged);
                 if (BorrowedConnection.isCallersTransaction(failure)) {
                     reports.tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
                 }

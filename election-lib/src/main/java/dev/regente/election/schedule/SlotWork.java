@@ -71,7 +71,7 @@ record SlotWork(Mode mode, Call call) {
         });
     }
 
-    Result run(String job, String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
+    Result run(String row, Step.Work slot, Duration silenceLimit, boolean repeatsInterrupted) {
         long began = NanoClock.nanos();
         Outcome outcome;
         Throwable thrown = null;
@@ -89,10 +89,6 @@ record SlotWork(Mode mode, Call call) {
                 case IN_TRANSACTION -> Outcome.UNFINISHED;
                 case EXACTLY_ONCE -> Outcome.FAILED;
             };
-            String next = outcome == Outcome.ENDED || e instanceof PartialCommitException
-                    ? ""
-                    : ", and is tried again unless it was committed";
-            LOG.error("{}: the slot {} failed{}", job, slot.run().slot(), next, e);
         }
         return new Result(outcome, Duration.ofNanos(NanoClock.nanos() - began), thrown);
     }

@@ -37,6 +37,7 @@ final class JobFactory {
     private final Map<String, String> owners = new ConcurrentHashMap<>();
 
     private volatile boolean isLate;
+    private volatile @Nullable SlotStore sharedStore;
 
     /** @param usesDatabase whether the election needs the database anyway, so that methods without slots may need it too */
     JobFactory(
@@ -80,7 +81,7 @@ final class JobFactory {
                 schedules.put(method, schedule);
             }
         }
-        SlotStore store = schedules.isEmpty() ? null : stores.get();
+        SlotStore store = schedules.isEmpty() ? null : sharedStore();
         List<LeaderOnlyMethod> named = new ArrayList<>();
         schedules.keySet().forEach(method -> {
             if (store == null && !method.annotation().exactlyOnce()) {
@@ -103,6 +104,14 @@ final class JobFactory {
                 .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
                 .forEach(this::keepCallsApart);
         isLate = true;
+    }
+
+    /** Returns the same store for all jobs, so that it knows which jobs this instance has. */
+    private @Nullable SlotStore sharedStore() {
+        if (sharedStore == null) {
+            sharedStore = stores.get();
+        }
+        return sharedStore;
     }
 
     private void keepCallsApart(LeaderOnlyMethod method) {
@@ -162,6 +171,7 @@ final class JobFactory {
                 job.renamedFrom(former);
             }
         }
+        job.failuresLoggedElsewhere(method::isReportedToSpring);
         setSilenceLimit(method, job::silenceLimit);
         return annotation.repeatInterrupted() ? job.repeatsInterrupted() : job;
     }

@@ -53,6 +53,7 @@ final class LeaderOnlyMethod {
     /** The failures of slots that the scheduler's {@code ErrorHandler} has not got yet. */
     private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
 
+    private volatile @Nullable Throwable lastReported;
     private volatile @Nullable SpringReports reports;
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
@@ -153,6 +154,11 @@ final class LeaderOnlyMethod {
         return reports;
     }
 
+    @SuppressWarnings("ReferenceEquality")
+    boolean isReportedToSpring(Throwable failure) {
+        return failure == lastReported;
+    }
+
     void setReports(SpringReports newReports) {
         reports = newReports;
     }
@@ -208,6 +214,7 @@ final class LeaderOnlyMethod {
         try {
             spring.run(work);
         } catch (Throwable e) {
+            lastReported = e;
             unhandled.add(e);
             throw e;
         }

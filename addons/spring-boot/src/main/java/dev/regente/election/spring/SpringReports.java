@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.observe.QueuedLog;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,6 +18,7 @@ import org.springframework.util.ReflectionUtils;
  * several, and a slot that is caught up runs without such a call. Thread-safe.
  */
 final class SpringReports {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
     /** Spring 6.1 added observations of scheduled methods. */
     static final boolean HAS_OBSERVATIONS =
             isPresent("org.springframework.scheduling.support.ScheduledTaskObservationContext");
@@ -58,23 +60,26 @@ final class SpringReports {
     /** Does the same as {@link #showLastRun} when the scheduler's present call, which has not thrown, has ended. */
     void showFailureAfterThisCall() {
         if (outcome != null && outcome.hasFailed()) {
-            submit(outcome::show);
+            trySubmit(outcome::show);
         }
     }
 
     /** Passes a failure to the {@code ErrorHandler}, in a task of its own: a handler that throws ends the periodic task that failed. */
     void handle(Throwable failure) {
-        submit(() -> ReflectionUtils.rethrowRuntimeException(failure));
+        if (!trySubmit(() -> ReflectionUtils.rethrowRuntimeException(failure))) {
+            LOG.error("{} failed while the scheduler was shutting down", method.name(), failure);
+        }
     }
 
-    private void submit(Runnable task) {
+    private boolean trySubmit(Runnable task) {
         TaskScheduler scheduler = registrar.getScheduler();
         try {
             if (scheduler != null) {
                 var unused = scheduler.schedule(new MissedSlots(method, task), Instant.now());
             }
+            return scheduler != null;
         } catch (RejectedExecutionException e) {
-            // the application is stopping, and the job has logged its failure
+            return false;
         }
     }
 }

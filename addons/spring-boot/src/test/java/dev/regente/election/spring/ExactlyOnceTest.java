@@ -8,6 +8,7 @@ import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.testing.FakeElection;
+import dev.regente.support.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,6 +185,27 @@ class ExactlyOnceTest {
             assertThat(log.text().lines().filter(line -> line.contains("is a new job")))
                     .hasSize(warns ? 1 : 0)
                     .allMatch(line -> line.contains("Renamed.bill") && line.contains("{billing=" + newest + "}"));
+        }
+    }
+
+    static class TwoJobs extends Application {
+        @Scheduled(fixedRate = 1)
+        @LeaderOnly(exactlyOnce = true)
+        public void first() {}
+
+        @Scheduled(fixedRate = 1)
+        @LeaderOnly(exactlyOnce = true)
+        public void second() {}
+    }
+
+    @Test
+    void twoJobsWithOneScheduleAreNotTakenForARename() {
+        try (CapturedLog log = new CapturedLog();
+                var context = TestContext.start(election, TwoJobs.class)) {
+            for (LeaderOnlyMethod method : context.getBean(LeaderOnlyJobs.class).jobs()) {
+                Await.await(() -> method.job().runDue(election) > 0);
+            }
+            assertThat(log.text()).doesNotContain("is a new job");
         }
     }
 

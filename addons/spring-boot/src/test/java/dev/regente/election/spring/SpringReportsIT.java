@@ -226,4 +226,16 @@ class SpringReportsIT {
                             newest.toString());
         }
     }
+
+    @ParameterizedTest
+    @ValueSource(classes = {Cron.class, ExactlyOnce.class})
+    void failureThatTheErrorHandlerGetsIsNotLoggedAgain(Class<?> job) throws Exception {
+        try (CapturedLog log = new CapturedLog()) {
+            try (var context = start(job)) {
+                await(() -> context.isActive() && !Application.reports.handled.isEmpty());
+                Application.reports.end.release(1000);
+            }
+            assertThat(log.text()).doesNotContain("failure 1");
+        }
+    }
 }
