@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs work under a fencing token, and refuses tokens that are smaller than one it has seen. Thread-safe.
  *
- * <p>While work runs, a caller with a larger token waits. So check and work are one step: an older leader does nothing after a
- * newer one was admitted. Work that never ends keeps the next leader out, so limit its duration: let it wait for no network, no
- * user and no motor.
+ * <p>While work runs, a caller with a larger token waits. So the check and the work are atomic: an older leader does
+ * nothing after a newer one was admitted. Work that never ends keeps the next leader out, so keep it short: it should
+ * not wait for the network, a user or a device.
  *
  * <p>All writers of the resource must use its guards; other writes are not protected.
  */
@@ -28,9 +28,10 @@ public interface FencingGuard {
     }
 
     /**
-     * Does work under a token, and remembers the token even if the work fails. May be nested in work under the same token.
+     * Does work under a token, and remembers the token even if the work fails. May be nested in work under the same
+     * token.
      *
-     * @param token of the leadership, 1 or more
+     * @param token the fencing token of the leadership, 1 or more
      * @throws StaleTokenException if a larger token was seen; the work was not started
      * @throws IllegalStateException if this thread is inside work under a smaller token
      * @throws java.io.UncheckedIOException if the guard cannot read or write its own record; the work was not started
@@ -46,8 +47,8 @@ public interface FencingGuard {
     }
 
     /**
-     * Records a token, so that no older leader is admitted any more. A new leader calls this before it reads the data for its
-     * work: then all writes of older leaders are done and visible, and no others follow.
+     * Records a token, so that no older leader is admitted any more. A new leader calls this before it reads the data
+     * for its work: then all writes of older leaders are done and visible, and no others follow.
      *
      * @throws StaleTokenException if a larger one was seen
      */
@@ -55,6 +56,6 @@ public interface FencingGuard {
         run(token, () -> {});
     }
 
-    /** The largest token seen so far, 0 if none. */
+    /** Returns the largest token seen so far, or 0 if there was none. */
     long highest();
 }

@@ -41,7 +41,8 @@ public final class FencingHeader {
      * Returns the token in a value of the header.
      *
      * @param value null if there is no such header
-     * @throws IllegalArgumentException if it is missing or not the decimal digits of a token; the message fits into an answer
+     * @throws IllegalArgumentException if it is missing or not the decimal digits of a token; the message can be sent
+     *     to the client
      */
     public static long parse(@Nullable String value) {
         if (value == null) {
@@ -61,6 +62,6 @@ public final class FencingHeader {
 
     private static IllegalArgumentException notAToken() {
         return new IllegalArgumentException(
-                "the header " + NAME + " is not a token: that is a whole number from 1 to " + Long.MAX_VALUE);
+                "the header " + NAME + " is not a token: it must be a whole number from 1 to " + Long.MAX_VALUE);
     }
 }

@@ -17,15 +17,16 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards files that several processes of one machine write. Only one of them at a time is inside {@link #call}, by locks of the
- * operating system on the record and on {@code FILE.lock}. The largest token is durable before the work starts, in two copies,
- * so that no crash, partial write or single damaged copy restores an older one.
+ * Guards files that several processes of one machine write. The guard keeps the largest token in a <em>token file</em>.
+ * Operating-system locks on that file and on {@code FILE.lock} admit only one process at a time to {@link #call}. The
+ * largest token is durable before the work starts, in two copies, so that no crash, partial write or single damaged
+ * copy restores an older one.
  *
- * <p>The operating system releases the locks when the process ends, for whatever reason. A process that is paused inside its
- * work blocks all others until it continues or is killed; after a second, those who wait write a warning to the log, and
- * {@link #waitAtMost} limits their wait. On a network file system the guard is only as reliable as the locks
- * of that system. Work that needs two guards must take them in the same order everywhere; otherwise two processes may wait for
- * each other for ever.
+ * <p>The operating system releases the locks when the process ends, for whatever reason. A process that is paused
+ * inside its work blocks all others until it continues or is killed; after a second, those who wait write a warning to
+ * the log, and {@link #waitAtMost} limits their wait. On a network file system the guard is only as reliable as the
+ * locks of that system. Work that needs two guards must take them in the same order everywhere; otherwise two processes
+ * may wait for each other for ever.
  */
 public final class FileGuard implements FencingGuard {
     private static final Log LOG = Log.of(FileGuard.class);
@@ -51,9 +52,10 @@ public final class FileGuard implements FencingGuard {
     }
 
     /**
-     * Opens the guard with this record. Creates the file if it does not exist; the guard has then seen no token.
+     * Opens the guard with this token file. Creates the file if it does not exist; the guard has then seen no token.
      *
-     * @param file the record, best on the file system of the guarded files. Only guards write to it and to {@code FILE.lock}
+     * @param file the token file, preferably on the file system of the guarded files. Only guards may write to it and
+     *     to {@code FILE.lock}
      * @throws UncheckedIOException if it can be neither read nor created, or is damaged
      */
     public static FileGuard open(Path file) {
@@ -119,11 +121,11 @@ public final class FileGuard implements FencingGuard {
     }
 
     private <T extends @Nullable Object, X extends Exception> T callNested(long token, Work<T, X> work) throws X {
-        long inside = jvm.value();
-        if (token < inside) {
-            throw new StaleTokenException(file.toString(), token, inside);
-        } else if (token > inside) {
-            throw Tokens.nested(inside, token);
+        long outerToken = jvm.value();
+        if (token < outerToken) {
+            throw new StaleTokenException(file.toString(), token, outerToken);
+        } else if (token > outerToken) {
+            throw Tokens.nestedCallError(outerToken, token);
         }
         return work.run();
     }
@@ -135,7 +137,8 @@ public final class FileGuard implements FencingGuard {
             GuardWait wait = new GuardWait(file, longestWaitNanos, LOG::warn);
             lock = GuardLock.acquire(jvm, lockFile, wait);
             while (!lock.admit(file, token)) {
-                // another process still holds the record, though its lock file was deleted: wait for it
+                // Another process still locks the token file, although its lock file was deleted. Wait for that
+                // process.
                 wait.pause(GuardLock.OTHER_PROCESS);
             }
             admitted = true;

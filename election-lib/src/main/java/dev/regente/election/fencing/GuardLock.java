@@ -11,18 +11,20 @@ import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The locks that one thread holds on the files of a {@link FileGuard}: the lock of this JVM; the lock file, the only one that
- * older versions use; and the record, which nobody deletes by mistake.
+ * The three locks that a thread holds while it is inside a {@link FileGuard}. The first excludes other threads of this
+ * JVM. The second is on the lock file, the only file that older releases lock. The third is on the token file, and
+ * still protects if somebody deletes the lock file.
  *
- * <p>While this process has locked the record, it must not open and close that file again: closing it would release the lock.
- * So the record is opened under the monitor of the JVM's lock, which then has the token for all readers.
+ * <p>While this process has locked the token file, it must not open and close that file again, because closing it would
+ * release the lock. So the file is opened under the monitor of the JVM's lock, and other threads read the token from
+ * that lock instead of the file.
  */
 final class GuardLock {
     static final String OTHER_PROCESS = "another process";
 
     private final JvmLock jvm;
     private @Nullable FileChannel lockFile;
-    private @Nullable FileChannel record;
+    private @Nullable FileChannel tokenFile;
 
     private GuardLock(JvmLock jvm) {
         this.jvm = jvm;
@@ -30,7 +32,7 @@ final class GuardLock {
 
     /** Waits for the locks of the JVM and of the lock file. */
     static GuardLock acquire(JvmLock jvm, Path lockFile, GuardWait wait) throws IOException {
-        GuardWait.refuseInterrupted();
+        GuardWait.throwIfInterrupted();
         try {
             while (!jvm.tryLock(GuardWait.PAUSE_MILLIS)) {
                 wait.check("another thread of this process");
@@ -56,42 +58,42 @@ final class GuardLock {
     }
 
     /**
-     * Locks the record, and writes the token into it if it is new.
+     * Locks the token file, and writes the token into it if it is the largest so far.
      *
-     * @return false if another process has locked the record
+     * @return false if another process has locked the token file
      * @throws StaleTokenException if it contains a larger token
      */
     boolean admit(Path file, long token) throws IOException {
         synchronized (jvm.monitor()) {
-            record = ProcessLock.tryOpen(
+            tokenFile = ProcessLock.tryOpen(
                     file, ProcessLock.Range.BEHIND_DATA, StandardOpenOption.READ, StandardOpenOption.WRITE);
-            if (record == null) {
+            if (tokenFile == null) {
                 return false;
             }
-            TokenFile.Copies seen = TokenFile.read(record);
+            TokenFile.Copies seen = TokenFile.read(tokenFile);
             if (token < seen.highest()) {
                 throw new StaleTokenException(file.toString(), token, seen.highest());
             }
             // if the copies differ, a write was interrupted: repeat it before anything depends on it
             if (token > seen.highest() || !seen.agree()) {
-                TokenFile.write(record, token);
+                TokenFile.write(tokenFile, token);
             }
             jvm.value(token);
             return true;
         }
     }
 
-    /** The largest token in the record, even if it is locked. */
+    /** Returns the largest token in the token file, even while the file is locked. */
     static long highest(JvmLock jvm, Path file) throws IOException {
         synchronized (jvm.monitor()) {
-            long inside = jvm.value();
-            return inside >= 0 ? inside : TokenFile.read(file).highest();
+            long heldToken = jvm.value();
+            return heldToken >= 0 ? heldToken : TokenFile.read(file).highest();
         }
     }
 
     /** Releases all locks. */
     public void close() {
-        FileBytes.close(record);
+        FileBytes.close(tokenFile);
         FileBytes.close(lockFile);
         jvm.unlock();
     }

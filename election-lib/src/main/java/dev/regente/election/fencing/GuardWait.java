@@ -8,7 +8,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** One thread's wait for the locks of a {@link FileGuard}. It tries them again and again, so that it can warn and end. */
+/**
+ * Limits and reports one thread's wait for the locks of a {@link FileGuard}. The thread polls the locks instead of
+ * blocking, so that it can log warnings and time out.
+ */
 final class GuardWait {
     static final long PAUSE_MILLIS = 5;
 
@@ -27,19 +30,19 @@ final class GuardWait {
     }
 
     /**
-     * Ends the wait if it took too long. Warns after a second, and then each time that the wait has become ten times as long.
+     * Throws if the wait has timed out. Warns after 1 s, 10 s, 100 s and so on.
      *
      * @param owner who has the lock
      */
     void check(String owner) throws IOException {
         long waited = NanoClock.nanos() - startNanos;
         if (waited >= longestNanos) {
-            throw new IOException(owner + " is still inside its work after " + seconds(waited) + " s");
+            throw new IOException(owner + " still holds the guard after " + seconds(waited) + " s");
         }
         if (waited >= warningNanos) {
             warningNanos *= 10;
             warnings.accept("waiting for the guard " + file + " for " + seconds(waited) + " s: " + owner
-                    + " is still inside its work. If it is paused or hangs, resume or end it");
+                    + " still holds it. If that holder is paused or hangs, resume or stop it");
         }
     }
 
@@ -47,11 +50,11 @@ final class GuardWait {
     void pause(String owner) throws IOException {
         check(owner);
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS));
-        refuseInterrupted();
+        throwIfInterrupted();
     }
 
-    /** An interrupted thread does no work under the guard. */
-    static void refuseInterrupted() throws FileLockInterruptionException {
+    /** Throws if the thread is interrupted, so that it starts no work under the guard. */
+    static void throwIfInterrupted() throws FileLockInterruptionException {
         if (Thread.currentThread().isInterrupted()) {
             throw new FileLockInterruptionException();
         }

@@ -17,34 +17,34 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the data of a relational database by a row with the largest token seen. Call {@link #admit} in your own transaction: it
- * compares the token with the row, and keeps the row locked until the transaction ends. So the writes of the transaction are
- * either committed before a newer token is known there, or not at all.
+ * Guards the data of a relational database by a row with the largest token seen. Call {@link #admit} in your own
+ * transaction: it compares the token with the row, and keeps the row locked until the transaction ends. So the writes
+ * of the transaction are either committed before a newer token is known there, or not at all.
  *
  * <pre>{@code
  * JdbcGuard guard = JdbcGuard.of("orders");
  * guard.prepare(database);                               // once at start: table and row
- * guard.seal(database, lead.token());                    // with each new lead, before anything is read: older leaders write no more
+ * guard.seal(database, lead.token());                    // when elected, before any read: shuts out older leaders
  * guard.inTransaction(database, lead.token(), connection -> insert(connection, order));
  * }</pre>
  *
- * <p>On PostgreSQL, transactions under one token run concurrently ({@code FOR SHARE}). Elsewhere the row is updated by plain SQL,
- * and they run one after another. Correct at read committed and above: at the higher levels a transaction that met a newer token
- * may fail with the database's own serialization error instead of {@link StaleTokenException}.
+ * <p>On PostgreSQL, transactions under one token run concurrently ({@code FOR SHARE}). Elsewhere the row is updated by
+ * plain SQL, and they run one after another. Correct at read committed and above: at the higher levels a transaction
+ * that met a newer token may fail with the database's own serialization error instead of {@link StaleTokenException}.
  *
- * <p>Methods that take a {@code DataSource} keep to the table that was found at its first use with each URL and user, so it may route by
- * tenant. Methods that take a {@code Connection} use
- * the table in that connection's schema, unless {@link #inSchema} names one.
+ * <p>Methods that take a {@code DataSource} look up the table once for each URL and user, so the {@code DataSource} may
+ * route by tenant. Methods that take a {@code Connection} use the table in that connection's schema, unless
+ * {@link #inSchema} names one.
  *
- * <p>Immutable and thread-safe; holds no connection. Only the methods with a {@code limit} restrict times. With the others, a leader
- * that is paused inside a transaction blocks the next one for as long as the database allows.
+ * <p>Immutable and thread-safe; holds no connection. Only the methods with a {@code limit} restrict times. With the
+ * others, a leader that is paused inside a transaction blocks the next one for as long as the database allows.
  */
 public final class JdbcGuard {
     /** The name of the table unless another is given. */
     public static final String TABLE = "regente_fencing";
 
     private static final int MAX_RESOURCE_LENGTH = 100;
-    /** How often a seal is tried that conflicts with transactions of the old leader. */
+    /** How often {@link #seal} is attempted when it conflicts with transactions of the old leader. */
     private static final int MAX_SEAL_ATTEMPTS = 100;
 
     /** The SQL states of a serialization failure, and of a transaction that ended before its commit. */
@@ -70,7 +70,7 @@ public final class JdbcGuard {
 
     private JdbcGuard(String resource, String table, TablePlace place) {
         if (resource.isEmpty() || resource.length() > MAX_RESOURCE_LENGTH) {
-            throw new IllegalArgumentException("the name of a guarded resource has 1 to " + MAX_RESOURCE_LENGTH
+            throw new IllegalArgumentException("the name of a guarded resource must have 1 to " + MAX_RESOURCE_LENGTH
                     + " characters, not " + resource.length());
         }
         this.resource = resource;
@@ -97,7 +97,10 @@ public final class JdbcGuard {
         return new JdbcGuard(resource, table, place.inSchema(schema));
     }
 
-    /** Returns a guard for a {@code DataSource} that gives each tenant's connections another schema, each with a table of its own. */
+    /**
+     * Returns a guard for a {@code DataSource} that gives each tenant's connections another schema, each with a table
+     * of its own.
+     */
     public JdbcGuard schemaPerTenant() {
         return new JdbcGuard(resource, table, place.perTenant());
     }
@@ -108,8 +111,9 @@ public final class JdbcGuard {
     }
 
     /**
-     * The statement by which {@link #prepare} creates the table, if you create your tables yourself. On Oracle the types and
-     * the first name differ: {@code "RESOURCE" VARCHAR(100)} with its quotes, and {@code token NUMBER(19)}.
+     * Returns the statement by which {@link #prepare} creates the table, if you create your tables yourself. On Oracle
+     * the types and the first name differ: {@code "RESOURCE" VARCHAR(100)} with its quotes, and {@code token
+     * NUMBER(19)}.
      */
     public String tableDefinition() {
         return definition(place.qualify(table), Dialect.OTHER);
@@ -122,8 +126,8 @@ public final class JdbcGuard {
     }
 
     /**
-     * Creates the row of the resource if it does not exist, and at the first use of this {@code DataSource} also the table. All nodes
-     * may do so at the same time.
+     * Creates the row of the resource if it does not exist, and at the first use of this {@code DataSource} also the
+     * table. All nodes may do so at the same time.
      *
      * @throws SQLException if that fails
      */
@@ -131,14 +135,14 @@ public final class JdbcGuard {
         BorrowedConnection.call(database, it -> new TokenRow(find(database, it, place), resource, 0).addIfMissing(it));
     }
 
-    /** Returns the table for a borrowed connection, which is in no transaction that has done anything. */
+    /** Finds the table through a borrowed connection, which must not have used its transaction yet. */
     private Table find(DataSource database, Connection connection, TablePlace where) throws SQLException {
         TenantTables tables = Tables.of(database, connection, where);
         Table known = tables.known(connection, where.qualify(table));
         if (known != null) {
             return known;
         }
-        // on PostgreSQL a look at a missing table would abort the transaction
+        // On PostgreSQL, a query of a missing table would abort the transaction.
         boolean autoCommit = connection.getAutoCommit();
         connection.setAutoCommit(true);
         try {
@@ -149,11 +153,11 @@ public final class JdbcGuard {
     }
 
     /**
-     * Checks a token in the caller's transaction, and stores it if it is the largest. As the first statement it refuses early;
-     * as the last one it holds the lock for the shortest time; both are correct.
+     * Checks a token in the caller's transaction, and stores it if it is the largest. As the first statement it refuses
+     * early; as the last one it holds the lock for the shortest time; both are correct.
      *
-     * <p>It protects this one transaction, and cannot see it end. If your code catches a deadlock, or runs DDL on MySQL, the database
-     * goes on in a new transaction without the lock: roll back after any error, or call this last.
+     * <p>It protects this one transaction, and cannot see it end. If your code catches a deadlock, or runs DDL on
+     * MySQL, the database goes on in a new transaction without the lock: roll back after any error, or call this last.
      *
      * @param connection inside a transaction, that is without auto-commit
      * @throws StaleTokenException if a larger token was seen: roll back
@@ -162,21 +166,24 @@ public final class JdbcGuard {
      */
     public void admit(Connection connection, long token) throws SQLException {
         checkTransaction(connection, token);
-        callersRow().admit(connection, token);
+        rowInConnectionSchema().admit(connection, token);
     }
 
     /**
-     * Does the same as {@link #admit} directly before the commit, and keeps a pause of this process from blocking the next leader: if the
-     * session then stays idle for the limit, PostgreSQL, MySQL and MariaDB end it. Each statement waits for at most twice the limit.
+     * Does the same as {@link #admit} directly before the commit, and keeps a pause of this process from blocking the
+     * next leader: if the session then stays idle for the limit, PostgreSQL, MySQL and MariaDB end it. Each statement
+     * waits for at most twice the limit.
      *
-     * @param database the one that {@link #prepare} got, whose table is used
-     * @return what must run after the commit or rollback, before the connection is used again
+     * @param database the {@code DataSource} that was passed to {@link #prepare}; its table is used
+     * @return an action that restores the session's idle timeout; run it after the commit or rollback, before the
+     *     connection is used again
      */
     public Runnable admitAtCommit(DataSource database, Connection connection, long token, Duration limit)
             throws SQLException {
         checkTransaction(connection, token);
         Table known = Tables.of(database, connection, place).known(connection, place.qualify(table));
-        TokenRow row = new TokenRow(known == null ? callersRow().table() : known, resource, waitSeconds(limit));
+        TokenRow row =
+                new TokenRow(known == null ? rowInConnectionSchema().table() : known, resource, waitSeconds(limit));
         Runnable endLimit = IdleLimit.set(connection, limit);
         try {
             row.admit(connection, token);
@@ -199,12 +206,12 @@ public final class JdbcGuard {
         Tokens.check(token);
         if (connection.getAutoCommit()) {
             throw new IllegalStateException(
-                    "the connection commits each statement by itself, so the check would protect"
-                            + " nothing: call setAutoCommit(false) first");
+                    "the connection is in auto-commit mode, so the token check would protect nothing: call"
+                            + " setAutoCommit(false) first");
         }
     }
 
-    private TokenRow callersRow() {
+    private TokenRow rowInConnectionSchema() {
         return new TokenRow(new Table(place.qualify(table)), resource, 0);
     }
 
@@ -212,9 +219,10 @@ public final class JdbcGuard {
      * Does work in a transaction of its own under a token: commits if it returns, rolls back if it throws.
      *
      * @throws StaleTokenException if a larger token was seen; the work was not started
-     * @throws SQLException from the database; or because the transaction ended during the work, as after an error that the work has
-     *     caught; or because the {@code DataSource} returned the connection of the caller's transaction. Nothing was committed, unless
-     *     the work itself committed, or it was the commit that failed (the connection broke): then the work may or may not be there
+     * @throws SQLException from the database; or because the transaction ended during the work, as after an error that
+     *     the work has caught; or because the {@code DataSource} returned the connection of the caller's transaction.
+     *     Nothing was committed, unless the work itself committed, or it was the commit that failed (the connection
+     *     broke): then the work may or may not be there
      */
     public <T extends @Nullable Object, X extends Exception> T callInTransaction(
             DataSource database, long token, Work<T, X> work) throws SQLException, X {
@@ -266,8 +274,9 @@ public final class JdbcGuard {
     }
 
     /**
-     * Stores a token in a transaction of its own, as the first write of a new leader. When it returns, all writes of older
-     * leaders are committed and visible, and no others follow. It waits only for their transactions that are open already.
+     * Stores a token in a transaction of its own, as the first write of a new leader. When it returns, all writes of
+     * older leaders are committed and visible, and no others follow. It waits only for their transactions that are open
+     * already.
      *
      * @throws StaleTokenException if a larger one was seen
      */
@@ -295,11 +304,11 @@ public final class JdbcGuard {
     }
 
     /**
-     * The largest token committed, as this connection sees it; 0 if none.
+     * Returns the largest committed token that this connection sees, or 0 if there is none.
      *
      * @throws IllegalStateException if the row is missing
      */
     public long highest(Connection connection) throws SQLException {
-        return callersRow().highest(connection);
+        return rowInConnectionSchema().highest(connection);
     }
 }

@@ -5,15 +5,18 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards an object of this process, such as the state of a server. Work under one token runs concurrently; the first work under
- * a larger token waits for it. The guard forgets its tokens when the process ends: use it only for a resource that is lost then
- * too, or as a fast first check before another guard.
+ * Guards an object of this process, such as the state of a server. Work under one token runs concurrently; the first
+ * work under a larger token waits for it. The guard forgets its tokens when the process ends: use it only for a
+ * resource that is lost then too, or as a fast first check before another guard.
  */
 public final class MemoryGuard implements FencingGuard {
-    /** Fair, so that more and more work of the last leader does not keep the next one out. */
+    /** The lock is fair, so that a steady stream of the old leader's work cannot starve the new leader. */
     private final ReentrantReadWriteLock lock = new ReentrantReadWriteLock(true);
 
-    /** Only one thread at a time asks for the write lock, and only if its token is still new: else it would wait for its own token's work. */
+    /**
+     * Lets one thread at a time ask for the write lock, and only while its token is still new. Otherwise a second
+     * thread with the same new token would wait for the first one's work.
+     */
     private final ReentrantLock raising = new ReentrantLock();
 
     private final String resource;
@@ -37,7 +40,7 @@ public final class MemoryGuard implements FencingGuard {
     public <T extends @Nullable Object, X extends Exception> T call(long token, Work<T, X> work) throws X {
         Tokens.check(token);
         if (lock.getReadHoldCount() > 0 && token > highest) {
-            throw Tokens.nested(highest, token);
+            throw Tokens.nestedCallError(highest, token);
         }
         raiseHighest(token);
         lock.readLock().lock();
@@ -50,7 +53,7 @@ public final class MemoryGuard implements FencingGuard {
         }
     }
 
-    /** Waits for all work of smaller tokens. */
+    /** Records the token if it is the largest so far, after all work under smaller tokens has ended. */
     private void raiseHighest(long token) {
         if (token <= highest) {
             return;

@@ -1,8 +1,8 @@
 package dev.regente.election.fencing;
 
 /**
- * Thrown when a guard refuses a token because it has seen a larger one: its sender no longer leads. The work was not started,
- * or is undone with its transaction. Stop acting as leader; another attempt with this token never succeeds.
+ * Thrown when a guard refuses a token because it has seen a larger one: its sender no longer leads. The work was not
+ * started, or is undone with its transaction. Stop acting as leader; another attempt with this token never succeeds.
  */
 public final class StaleTokenException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -11,17 +11,18 @@ public final class StaleTokenException extends RuntimeException {
     private final long highest;
 
     StaleTokenException(String resource, long token, long highest) {
-        super("the token " + token + " is stale: " + resource + " has seen " + highest);
+        super("the token " + token + " is stale: " + resource + " has seen " + highest
+                + ", the token of a newer leader");
         this.token = token;
         this.highest = highest;
     }
 
-    /** The token that was refused. */
+    /** Returns the token that was refused. */
     public long token() {
         return token;
     }
 
-    /** The largest token that the guard had seen. */
+    /** Returns the largest token that the guard had seen. */
     public long highest() {
         return highest;
     }

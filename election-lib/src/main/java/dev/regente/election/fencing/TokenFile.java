@@ -8,9 +8,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * A file with a token in two copies, each with a checksum, and so far apart that one interrupted write damages only one of
- * them. The second is written only after the first is on disk: after any crash one copy is intact, and not older than the last
- * finished write.
+ * Reads and writes the token file of a {@link FileGuard}. The file holds two copies of the token, each with a checksum,
+ * so far apart that one interrupted write damages only one of them. The second is written only after the first is on
+ * disk. So after any crash one copy is intact, and not older than the last finished write.
  */
 final class TokenFile {
     private static final long MAGIC = 0x5245_4746_454e_4345L; // REGFENCE
@@ -34,9 +34,8 @@ final class TokenFile {
         long first = token(FileBytes.read(file, 0, SIZE));
         long second = token(FileBytes.read(file, SECOND_COPY, SIZE));
         if (first < 0 && second < 0) {
-            throw new IOException(
-                    "it is damaged, neither of its two copies can be read; bring it back from a backup, or"
-                            + " delete it once no process of an older leader is left");
+            throw new IOException("it is damaged: neither of its two copies of the token can be read. Restore it from a"
+                    + " backup, or delete it once no process of an older leader is left");
         }
         return new Copies(Math.max(first, second), first == second);
     }

@@ -12,9 +12,10 @@ import java.util.OptionalLong;
 import java.util.zip.CRC32;
 
 /**
- * The statements on the row of a {@link JdbcGuard}.
+ * The SQL statements that read, lock and update the row in which a {@link JdbcGuard} keeps a resource's token.
  *
- * @param waitSeconds the time limit of those in a transaction; with 0 they wait for as long as the application's settings allow
+ * @param waitSeconds the timeout of each statement in a transaction; with 0, only the application's settings limit the
+ *     wait
  */
 record TokenRow(Table table, String resource, int waitSeconds) {
     /** The key of an advisory lock of PostgreSQL: the table, and a hash of the resource. */
@@ -25,7 +26,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         return dialect == Dialect.ORACLE ? "\"RESOURCE\"" : "resource";
     }
 
-    private static String isResource(Connection connection) throws SQLException {
+    private static String whereResource(Connection connection) throws SQLException {
         return " WHERE " + resourceColumn(Dialect.of(connection)) + " = ?";
     }
 
@@ -46,7 +47,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private boolean exists(Connection connection) throws SQLException {
-        return !table.query(connection, "SELECT token FROM %s" + isResource(connection), row -> true, resource)
+        return !table.query(connection, "SELECT token FROM %s" + whereResource(connection), row -> true, resource)
                 .isEmpty();
     }
 
@@ -62,15 +63,17 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     /**
-     * Transactions of one token share the row. A new shared row lock passes an update that waits, so that a busy old leader would keep
-     * the new one out for ever. Advisory locks are granted in order: they are the queue, and the row lock is the fence.
+     * Admits a token on PostgreSQL, where transactions with the same token share the row lock. A new shared row lock
+     * overtakes a waiting update, so a busy old leader could starve the new one. Advisory locks are granted in order,
+     * so they provide the queue, while the row lock provides the fence.
      */
     private boolean admitShared(Connection connection, long token) throws SQLException {
         CRC32 hash = new CRC32();
         hash.update(resource.getBytes(UTF_8));
         int key = (int) hash.getValue();
-        // locks nothing if the row has an older token: two such transactions would deadlock in the update
-        OptionalLong seen = first(
+        // This locks nothing if the row has an older token. Otherwise two transactions with the new token would
+        // deadlock in the update.
+        OptionalLong seen = queryFirstLong(
                 connection,
                 "SELECT token, pg_advisory_xact_lock_shared" + LOCK_KEY + " FROM " + table.name()
                         + " WHERE resource = ? AND token >= ? FOR SHARE",
@@ -81,24 +84,26 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         if (seen.isPresent()) {
             return seen.getAsLong() == token;
         }
-        first(connection, "SELECT 1, pg_advisory_xact_lock" + LOCK_KEY, table.name(), key);
+        queryFirstLong(connection, "SELECT 1, pg_advisory_xact_lock" + LOCK_KEY, table.name(), key);
         return raise(connection, token);
     }
 
-    /** Writes the token into the row, unless that has a larger one. */
+    /** Writes the token into the row. Returns false, and writes nothing, if the row has a larger one. */
     boolean raise(Connection connection, long token) throws SQLException {
-        String set = "UPDATE " + table.name() + " SET token = ?" + isResource(connection);
+        String set = "UPDATE " + table.name() + " SET token = ?" + whereResource(connection);
         if (Dialect.of(connection) != Dialect.MYSQL) {
             return update(connection, set + " AND token <= ?", token, resource, token);
         }
-        // no count of rows decides: with useAffectedRows the driver does not count a row that had the token already
+        // The update count cannot be used: with useAffectedRows, the driver does not count a row that had the token
+        // already.
         String prefix = latestRowPrefix(connection);
         long seen = lockOnMySql(connection, prefix);
         if (seen > token) {
             return false;
         }
         if (seen == token) {
-            // an update that changes nothing is not replicated, and on Galera conflicts with no seal on another node
+            // Write another value first. An update that changes nothing is not replicated, so on Galera it would not
+            // conflict with a new leader's write on another node.
             update(connection, prefix + set, token == Long.MAX_VALUE ? token - 1 : token + 1, resource);
         }
         update(connection, prefix + set, token, resource);
@@ -106,8 +111,9 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     /**
-     * Returns the beginning of a statement that must act on the latest version of the row. With {@code innodb_snapshot_isolation},
-     * MariaDB would refuse it whenever another guarded transaction has committed since this one first read a table.
+     * Returns the beginning of a statement that must act on the latest version of the row. With
+     * {@code innodb_snapshot_isolation}, MariaDB would refuse it whenever another guarded transaction has committed
+     * since this one first read a table.
      */
     private String latestRowPrefix(Connection connection) throws SQLException {
         String sql = "SHOW SESSION VARIABLES LIKE 'innodb_snapshot_isolation'";
@@ -137,11 +143,11 @@ record TokenRow(Table table, String resource, int waitSeconds) {
     }
 
     private String selectToken(Connection connection) throws SQLException {
-        return "SELECT token FROM " + table.name() + isResource(connection);
+        return "SELECT token FROM " + table.name() + whereResource(connection);
     }
 
     private long token(Connection connection, String select) throws SQLException {
-        return first(connection, select, resource)
+        return queryFirstLong(connection, select, resource)
                 .orElseThrow(() -> new IllegalStateException("the table " + table.name() + " has no row for '"
                         + resource + "': call prepare(database) once before the first write"));
     }
@@ -150,7 +156,7 @@ record TokenRow(Table table, String resource, int waitSeconds) {
         return new StaleTokenException("'" + resource + "'", token, seen);
     }
 
-    private OptionalLong first(Connection connection, String sql, Object... values) throws SQLException {
+    private OptionalLong queryFirstLong(Connection connection, String sql, Object... values) throws SQLException {
         return Sql.limited(connection, waitSeconds, sql, values, select -> {
             try (ResultSet row = select.executeQuery()) {
                 return row.next() ? OptionalLong.of(row.getLong(1)) : OptionalLong.empty();

@@ -1,17 +1,18 @@
 package dev.regente.election.fencing;
 
-/** Checks of tokens that all guards share. */
+/** The validation of fencing tokens that all guards share. */
 final class Tokens {
     private Tokens() {}
 
     static void check(long token) {
         if (token < 1) {
-            throw new IllegalArgumentException("a fencing token is 1 or more, not " + token);
+            throw new IllegalArgumentException("a fencing token must be 1 or more, not " + token);
         }
     }
 
-    static IllegalStateException nested(long inside, long token) {
-        return new IllegalStateException("work under the token " + inside + " cannot admit the token " + token
-                + " from within: it would wait for itself");
+    static IllegalStateException nestedCallError(long outerToken, long token) {
+        return new IllegalStateException(
+                "cannot enter the guard with token " + token + " inside work that holds it with token " + outerToken
+                        + ": the call would wait for itself. Finish the outer work first");
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Guards for resources that several nodes write to. A guard admits work only under a fencing token that is not smaller than any
- * it has seen. So a leader that was replaced, and does not know it yet, cannot change the resource any more.
+ * Guards for resources that several nodes write to. A guard admits work only under a fencing token that is not smaller
+ * than any it has seen. So a leader that was replaced, and does not know it yet, cannot change the resource any more.
  *
  * <table>
  * <caption>Which guard for which resource</caption>

@@ -4,8 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Slows down an {@linkplain ScheduledJob#inTransaction inTransaction} job whose slot fails again and again. Its first attempts follow
- * each other at once, as a deadlock needs; then the pause doubles from a second to a minute.
+ * Delays the retries of an {@linkplain ScheduledJob#inTransaction inTransaction} job whose slot keeps failing. The
+ * first attempts have no delay, because a deadlock usually does not recur. After that the delay doubles from a second
+ * to a minute.
  */
 final class FailureStreak {
     private static final int ATTEMPTS_WITHOUT_PAUSE = 3;

@@ -38,7 +38,10 @@ final class FileSlots implements SlotStore {
             return Optional.of(
                     new Slot(Instant.parse(words[0]), Long.parseLong(words[1]), Boolean.parseBoolean(words[2])));
         } catch (RuntimeException e) {
-            throw new IOException("the file " + file + " does not hold a slot, but '" + text + "'", e);
+            throw new IOException(
+                    "the job's state file " + file
+                            + " is damaged: expected a time, a token and true or false, but found '" + text + "'",
+                    e);
         }
     }
 
@@ -65,7 +68,7 @@ final class FileSlots implements SlotStore {
         AtomicFiles.makeDurable(directory);
     }
 
-    /** A file name that differs from those of all other jobs, even if the file system ignores case. */
+    /** Returns the job's file. Its name differs from those of all other jobs, even if the file system ignores case. */
     private Path file(String job) {
         String name = job.matches("[a-z0-9][a-z0-9-]*")
                 ? job

@@ -19,8 +19,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the slots of jobs in a database table: a few rows for each job. The table is looked up, and created if it is missing, at the first
- * use of the {@code DataSource}. Its settings are immutable, and it is thread-safe.
+ * Keeps the slots of jobs in a database table: a few rows for each job. The table is looked up, and created if it is
+ * missing, at the first use of the {@code DataSource}. Its settings are immutable, and it is thread-safe.
  */
 public final class JdbcSlots implements SlotStore {
     /** The name of the table unless another is given. */
@@ -29,13 +29,13 @@ public final class JdbcSlots implements SlotStore {
     private final DataSource database;
     private final String table;
     private final TablePlace place;
-    /** What the keys of the rows begin with. */
+    /** The prefix of each row's key: the cluster's name and a colon, or empty. */
     private final String prefix;
 
     private final Set<String> localJobs = ConcurrentHashMap.newKeySet();
 
-    /** Ends a transaction before its work, because another node has taken the slot. */
-    private static final class NotTaken extends SQLException {
+    /** Aborts a transaction before its work starts, because another node has claimed the slot. */
+    private static final class ClaimLostException extends SQLException {
         private static final long serialVersionUID = 1L;
     }
 
@@ -60,7 +60,9 @@ public final class JdbcSlots implements SlotStore {
         return new JdbcSlots(database, table, place.inSchema(schema), prefix);
     }
 
-    /** Returns a store that uses the table in this schema, spelled exactly, if the schema of the connection has none. */
+    /**
+     * Returns a store that uses the table in this schema, spelled exactly, if the schema of the connection has none.
+     */
     public JdbcSlots orInSchema(String schema) {
         return new JdbcSlots(database, table, place.orInSchema(schema), prefix);
     }
@@ -71,16 +73,16 @@ public final class JdbcSlots implements SlotStore {
     }
 
     /**
-     * Returns a store for the jobs of one cluster, if several clusters share the database: their jobs may have the same names. The jobs
-     * of a store without a cluster are others than these.
+     * Returns a store for the jobs of one cluster. Use it if several clusters share the database, because their jobs
+     * may have the same names. A store without a cluster does not see these jobs.
      *
-     * @param cluster the name that {@link dev.regente.election.Election#builder} got
+     * @param cluster the name that was passed to {@link dev.regente.election.Election#builder}
      */
     public JdbcSlots inCluster(String cluster) {
         return new JdbcSlots(database, table, place, cluster + ":");
     }
 
-    /** Returns the key of a job's row. A name that is too long for the column is replaced by one that follows from it. */
+    /** Returns the key of a job's row. A key that is too long for the column is replaced by its hash. */
     private String key(String job) {
         String key = prefix + job;
         return prefix.isEmpty() || key.length() <= LONGEST_NAME
@@ -93,7 +95,7 @@ public final class JdbcSlots implements SlotStore {
         return database;
     }
 
-    /** The statement that creates the table, if you create your tables yourself. */
+    /** Returns the statement that creates the table, for applications that create their tables themselves. */
     public String tableDefinition() {
         return Tables.slotsDefinition(place.qualify(table));
     }
@@ -109,12 +111,12 @@ public final class JdbcSlots implements SlotStore {
 
     @Override
     public Optional<Slot> read(String job) throws SQLException {
-        Table found = table();
-        return BorrowedConnection.call(database, connection -> read(connection, found, job));
+        Table slotsTable = table();
+        return BorrowedConnection.call(database, connection -> read(connection, slotsTable, job));
     }
 
-    private Optional<Slot> read(Connection connection, Table found, String job) throws SQLException {
-        return found
+    private Optional<Slot> read(Connection connection, Table slotsTable, String job) throws SQLException {
+        return slotsTable
                 .query(
                         connection,
                         "SELECT slot_millis, token, done FROM %s WHERE job = ?",
@@ -126,10 +128,10 @@ public final class JdbcSlots implements SlotStore {
 
     /** Returns the names of this store's rows that have this token. Reads the whole table. */
     List<String> namesWithToken(long token) throws SQLException {
-        Table found = table();
+        Table slotsTable = table();
         List<String> keys = BorrowedConnection.call(
                 database,
-                connection -> found.query(
+                connection -> slotsTable.query(
                         connection, "SELECT job FROM %s WHERE token = ? ORDER BY job", row -> row.getString(1), token));
         return keys.stream()
                 .filter(key -> key.startsWith(prefix))
@@ -139,12 +141,12 @@ public final class JdbcSlots implements SlotStore {
 
     @Override
     public boolean replace(String job, @Nullable Slot expected, Slot slot) throws SQLException {
-        Table found = table();
+        Table slotsTable = table();
         return BorrowedConnection.call(
                 database,
                 connection -> expected == null
-                        ? insert(connection, found, job, slot)
-                        : update(connection, found, job, expected, slot));
+                        ? insert(connection, slotsTable, job, slot)
+                        : update(connection, slotsTable, job, expected, slot));
     }
 
     /**
@@ -154,23 +156,23 @@ public final class JdbcSlots implements SlotStore {
      */
     boolean replaceWith(String job, Slot expected, Slot slot, Transaction.Work<Boolean, Exception> work)
             throws Exception {
-        Table found = table();
+        Table slotsTable = table();
         Transaction.Claim claim = new Transaction.Claim() {
             @Override
             public void make(Connection connection) throws SQLException {
-                if (!update(connection, found, job, expected, slot)) {
-                    throw new NotTaken();
+                if (!update(connection, slotsTable, job, expected, slot)) {
+                    throw new ClaimLostException();
                 }
             }
 
             @Override
             public boolean holds(Connection connection) throws SQLException {
-                return read(connection, found, job).filter(slot::equals).isPresent();
+                return read(connection, slotsTable, job).filter(slot::equals).isPresent();
             }
         };
         try {
             return Transaction.call(database, claim, work);
-        } catch (NotTaken e) {
+        } catch (ClaimLostException e) {
             return false;
         }
     }
@@ -202,9 +204,9 @@ public final class JdbcSlots implements SlotStore {
         });
     }
 
-    private boolean update(Connection connection, Table found, String job, Slot expected, Slot slot)
+    private boolean update(Connection connection, Table slotsTable, String job, Slot expected, Slot slot)
             throws SQLException {
-        int changed = found.update(
+        int changed = slotsTable.update(
                 connection,
                 "UPDATE %s SET slot_millis = ?, token = ?, done = ?"
                         + " WHERE job = ? AND slot_millis = ? AND token = ? AND done = ?",
@@ -218,13 +220,15 @@ public final class JdbcSlots implements SlotStore {
         // MySQL's driver with useAffectedRows does not count a row that had these values already
         return changed == 1
                 || (slot.equals(expected)
-                        && read(connection, found, job).filter(slot::equals).isPresent());
+                        && read(connection, slotsTable, job)
+                                .filter(slot::equals)
+                                .isPresent());
     }
 
-    private boolean insert(Connection connection, Table found, String job, Slot slot) throws SQLException {
+    private boolean insert(Connection connection, Table slotsTable, String job, Slot slot) throws SQLException {
         try {
             return 1
-                    == found.update(
+                    == slotsTable.update(
                             connection,
                             "INSERT INTO %s (slot_millis, token, done, job) VALUES (?, ?, ?, ?)",
                             slot.time().toEpochMilli(),
@@ -232,9 +236,9 @@ public final class JdbcSlots implements SlotStore {
                             slot.done() ? 1 : 0,
                             key(job));
         } catch (SQLException e) {
-            // after any other error than a duplicate key, an equal row may be the one that this statement wrote
+            // Unless the error is a duplicate key, an equal row may be the one that this statement wrote.
             boolean isDuplicate = e.getSQLState() == null || e.getSQLState().startsWith("23");
-            if (read(connection, found, job)
+            if (read(connection, slotsTable, job)
                     .filter(row -> isDuplicate || !row.equals(slot))
                     .isPresent()) {
                 return false;

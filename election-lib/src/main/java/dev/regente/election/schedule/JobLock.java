@@ -10,64 +10,67 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
 /**
- * Keeps runs of periodic work without slots apart, as a {@link ScheduledJob} does for its own: a new leader waits for the run that the old
- * one has begun.
+ * A lock that keeps runs of periodic work from overlapping across nodes: a new leader waits for the run that the old
+ * leader has begun. Use it for work without a fixed schedule; a {@link ScheduledJob} has such a lock built in.
  *
  * <pre>{@code
  * JobLock lock = JobLock.of("outbox", SlotStore.inDatabase(database));
  * lock.run(election::isLeader, outbox::send);            // on every node, again and again
  * }</pre>
  *
- * <p>It is no fence: a node that is {@linkplain #silenceLimit silent} for too long counts as dead. Thread-safe.
+ * <p>The lock does not replace fencing: it expires if its holder is {@linkplain #silenceLimit silent} for too long,
+ * even if that node is only paused. Thread-safe.
  */
 public final class JobLock {
     private static final Log LOG = Log.of(JobLock.class);
-    private static final long BETWEEN_LOOKS_MILLIS = 500;
+    private static final long POLL_INTERVAL_MILLIS = 500;
 
     private final String name;
-    private final LockHost row;
-    private final ReentrantLock turn = new ReentrantLock();
-    private final Condition callEnded = turn.newCondition();
+    private final LockHost storedLock;
+    private final ReentrantLock localLock = new ReentrantLock();
+    private final Condition callEnded = localLock.newCondition();
 
     private JobLock(String name, SlotStore slots) {
         this.name = name;
-        this.row = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null), () -> {});
+        this.storedLock = new LockHost(new JobRows(name, slots), new JobReports(name, after -> null), () -> {});
     }
 
     /**
      * Creates a lock.
      *
      * @param name the same on all nodes, and unique in this store; 1 to 100 characters
-     * @param slots unless it {@linkplain SlotStore#keepsRunsApart keeps runs apart}, only those on one node are
+     * @param slots the store of the lock. Unless it {@linkplain SlotStore#keepsRunsApart supports the lock}, only runs
+     *     on the same node exclude each other
      */
     public static JobLock of(String name, SlotStore slots) {
         return new JobLock(name, slots);
     }
 
-    /** Sets the same as {@link ScheduledJob#silenceLimit}. */
+    /** Sets how long the lock stays valid without a heartbeat; see {@link ScheduledJob#silenceLimit}. */
     public JobLock silenceLimit(Duration limit) {
-        row.setLimit(limit);
+        storedLock.setLimit(limit);
         return this;
     }
 
     /**
      * Blocks until no other run is in progress, and does the work on this thread.
      *
-     * @param mayRun asked while waiting, and just before the work
+     * @param mayRun checked while waiting, and again just before the work
      * @return false if the condition was false; the work has not begun
-     * @throws SQLException if the store fails, as {@code IOException}; the work has not begun
+     * @throws SQLException if a database store fails; the work has not begun
+     * @throws IOException if another kind of store fails; the work has not begun
      */
     public boolean run(BooleanSupplier mayRun, Runnable work) throws IOException, SQLException, InterruptedException {
-        turn.lockInterruptibly();
+        localLock.lockInterruptibly();
         try {
             while (mayRun.getAsBoolean()) {
-                if (row.kernel().isHeld()) {
+                if (storedLock.kernel().isHeld()) {
                     work.run();
                     return true;
                 }
-                if (!row.acquire()) {
-                    // lets other threads of this node see that their condition has become false
-                    callEnded.await(BETWEEN_LOOKS_MILLIS, TimeUnit.MILLISECONDS);
+                if (!storedLock.acquire()) {
+                    // Waiting releases the local lock, so that other threads can check their conditions.
+                    callEnded.await(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
                 }
             }
             return false;
@@ -77,18 +80,19 @@ public final class JobLock {
     }
 
     /**
-     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To notice a silent node, call it again
-     * about once a second: one call counts for at most a third of the silence limit.
+     * Does the work on this thread if no other run is in progress, and does not wait otherwise. To notice a silent
+     * node, call it again about once a second: one call counts for at most a third of the silence limit.
      *
      * @return false if another run is in progress; the work has not begun
-     * @throws SQLException if the store fails, as {@code IOException}; the work has not begun
+     * @throws SQLException if a database store fails; the work has not begun
+     * @throws IOException if another kind of store fails; the work has not begun
      */
     public boolean tryRun(Runnable work) throws IOException, SQLException {
-        if (!turn.tryLock()) {
+        if (!localLock.tryLock()) {
             return false;
         }
         try {
-            boolean isFree = row.acquire();
+            boolean isFree = storedLock.acquire();
             if (isFree) {
                 work.run();
             }
@@ -100,17 +104,18 @@ public final class JobLock {
 
     private void release() {
         try {
-            if (turn.getHoldCount() == 1) {
-                row.release();
+            if (localLock.getHoldCount() == 1) {
+                storedLock.release();
             }
         } catch (IOException | SQLException | RuntimeException e) {
             LOG.warn(
-                    "{}: the end of its run cannot be stored now, and the next call tries again: {}",
+                    "{}: could not release the job's lock in the store, so other nodes may have to wait. The"
+                            + " next run tries again. Cause: {}",
                     name,
                     e.toString());
         } finally {
             callEnded.signalAll();
-            turn.unlock();
+            localLock.unlock();
         }
     }
 }

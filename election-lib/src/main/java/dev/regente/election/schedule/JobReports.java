@@ -24,7 +24,10 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Passes what happens to a job on to the log, the listener, health checks and the election. Used by one thread at a time. */
+/**
+ * Reports the events of a job to the log, to its listener and to health checks, and asks the election for a larger
+ * token when the job needs one. Used by one thread at a time.
+ */
 final class JobReports implements JobNotices {
     private static final Log LOG = Log.of(ScheduledJob.class);
 
@@ -46,52 +49,56 @@ final class JobReports implements JobNotices {
 
     void setListener(JobListener receiver) {
         listener = receiver;
-        tell(it -> it.added(job));
+        notifyListener(it -> it.added(job));
     }
 
     void setLoggedElsewhere(Predicate<Throwable> predicate) {
         isLoggedElsewhere = predicate;
     }
 
-    void setElection(LeaderElection ofPoll) {
-        election = ofPoll;
+    void setElection(LeaderElection current) {
+        election = current;
     }
 
-    void tell(Consumer<JobListener> result) {
+    void notifyListener(Consumer<JobListener> result) {
         try {
             result.accept(listener);
         } catch (RuntimeException e) {
-            LOG.error("{}: its listener failed", job, e);
+            LOG.error("{}: the JobListener threw an exception", job, e);
         }
     }
 
-    /** Thread-safe. */
+    /** Returns why no slot can run now, or null. Thread-safe. */
     @Nullable
     String trouble() {
         return trouble;
     }
 
-    /** Keeps the reason why no slot runs, and logs it if it is a new one: the next poll is only a second away. */
-    void setTrouble(@Nullable String now, boolean isLogged) {
-        if (now != null && !isLogged && !now.equals(trouble)) {
-            LOG.warn("{}: {}", job, now);
+    /**
+     * Records why no slot can run. Logs the reason only when it changes, because the job is polled once a second.
+     *
+     * @param isLogged whether the caller has logged the reason already
+     */
+    void setTrouble(@Nullable String newTrouble, boolean isLogged) {
+        if (newTrouble != null && !isLogged && !newTrouble.equals(trouble)) {
+            LOG.warn("{}: {}", job, newTrouble);
         }
-        trouble = now;
+        trouble = newTrouble;
     }
 
     void setOutOfMemory() {
-        trouble = "the heap is full";
+        trouble = "the job cannot run because of an OutOfMemoryError";
     }
 
-    String holdsUp(Instant slot) {
-        return "the slot " + slot + " has failed, and the later ones wait while it is tried again: " + lastFailure;
+    String describeFailedSlot(Instant slot) {
+        return "the run scheduled for " + slot + " has failed, and later runs wait while it is retried: " + lastFailure;
     }
 
-    void ran(Instant slot, Mode mode, SlotWork.Result result) {
+    void reportRun(Instant slot, Mode mode, SlotWork.Result result) {
         logFailure(slot, mode, result);
         lastFailure = String.valueOf(result.thrown());
         if (result.outcome() != Outcome.UNFINISHED || result.thrown() != null) {
-            tell(it -> it.ran(job, slot, result.time(), result.thrown()));
+            notifyListener(it -> it.ran(job, slot, result.time(), result.thrown()));
         }
     }
 
@@ -121,20 +128,26 @@ final class JobReports implements JobNotices {
     @Override
     public void waitingForLock(long limitMillis) {
         LOG.info(
-                "{}: waits until a run on another node has ended, or that node has been silent for {} ms",
+                "{}: waiting for a run on another node to end. If that node sends no heartbeat for {} ms,"
+                        + " this node takes over",
                 job,
                 limitMillis);
     }
 
     @Override
     public void tookOverLock(long silentMillis) {
-        LOG.warn("{}: the node of the last run has been silent for {} ms, and counts as dead", job, silentMillis);
+        LOG.warn(
+                "{}: taking over the job's lock, because the node that was running the job has sent no"
+                        + " heartbeat for {} ms and is presumed dead",
+                job,
+                silentMillis);
     }
 
     @Override
     public void foundOpenSlot(Run open, boolean isRepeated) {
         LOG.warn(
-                "{}: the slot {} was taken under token {} and its work did not end; it is {}",
+                "{}: the run scheduled for {} was started by the leader with token {} but never finished."
+                        + " It is now {}",
                 job,
                 open.slot(),
                 open.token(),
@@ -143,12 +156,16 @@ final class JobReports implements JobNotices {
 
     @Override
     public void endedLate(Run run) {
-        LOG.warn("{}: the work of the slot {} ended after a newer leader had taken over", job, run.slot());
+        LOG.warn(
+                "{}: the run scheduled for {} ended after a newer leader had taken over, so it may have"
+                        + " overlapped with that leader's runs",
+                job,
+                run.slot());
     }
 
     @Override
     public void missed(int count) {
-        tell(it -> it.missed(job, count));
+        notifyListener(it -> it.missed(job, count));
     }
 
     @Override
@@ -167,8 +184,9 @@ final class JobReports implements JobNotices {
     @Override
     public void lostToScheduleChange(Instant lastSlot, Instant deployed, int count) {
         LOG.warn(
-                "{}: its schedule has changed, so nothing that was due between its last slot, {}, and {} will run. The new"
-                        + " schedule has {} slots in that time. If their work is still needed, start it yourself",
+                "{}: its schedule has changed, so runs that were due between its last run ({}) and the"
+                        + " deployment ({}) will not happen. The new schedule has {} run(s) in that period. If"
+                        + " their work is still needed, start it yourself",
                 job,
                 lastSlot,
                 deployed,
@@ -180,46 +198,52 @@ final class JobReports implements JobNotices {
 
     @Override
     public void needsTokenAbove(long stored, long own) {
-        trouble = "the last slot was taken under the token " + stored + ", and this node leads under the smaller " + own
-                + ", as after a restart of all nodes without their data directories, or a move to another job group";
+        trouble =
+                "the job's last run has the fencing token " + stored + ", but this leader has the smaller token " + own
+                        + ". This happens when all nodes restart without their data directories, or the job moves"
+                        + " to another group";
         if (election instanceof Election real) {
-            LOG.warn("{}: {}; the election is asked for a larger token", job, trouble);
+            LOG.warn("{}: {}. Asking the election for a larger token", job, trouble);
             real.control().request(new ElectionRequest.TermFloor(stored));
         } else {
             LOG.warn(
-                    "{}: {}; no slot runs before the election has a larger token. In a test, call lead({}) of the FakeElection",
+                    "{}: {}. The job waits until the election has a larger token. In a test, call lead({}) on"
+                            + " the FakeElection",
                     job,
                     trouble,
                     stored + 1);
         }
     }
 
-    /** Warns if a job that is new in the store may be a renamed one. The store cannot tell that from a second job with the same schedule. */
+    /**
+     * Warns if a job that is new in the store may be a renamed one. A rename cannot be distinguished from a job with
+     * the same schedule that only other instances have.
+     */
     void warnIfRenamed(JobRows rows) {
         try {
-            Map<String, Instant> others = rows.othersWith(fingerprintOf(schedule));
+            Map<String, Instant> others = rows.findOtherJobsWithSchedule(fingerprintOf(schedule));
             if (!others.isEmpty()) {
                 LOG.warn(
-                        "{} is a new job, and these have run with the same schedule, up to these slots: {}. If it is one of them"
-                                + " under a new name, as after renaming its class, check the slots around this deployment: those"
-                                + " that were overdue will not run, and those that passed during it may run under both names. To"
-                                + " prevent that, give the job a fixed name, as in @LeaderOnly(name = ...)",
+                        "{} is a new job with the same schedule as these earlier jobs (with their last runs): {}."
+                                + " If you have not renamed one of them or its class, ignore this warning. If you have,"
+                                + " check the runs around this deployment: overdue runs are lost, and others may run under"
+                                + " both names. To prevent that, give the job a fixed name, as in @LeaderOnly(name = ...)",
                         job,
                         others);
             }
         } catch (IOException | SQLException e) {
-            LOG.debug("{}: the other jobs of its store cannot be read", job, e);
+            LOG.debug("{}: could not read the other jobs in the store to check for a rename", job, e);
         }
     }
 
-    /** Called by the thread of the heartbeats, which must not wait for the log. */
-    void overruns(Instant slot, long millis) {
+    /** Warns of a run that may hang. The heartbeat thread calls this, so the line is queued instead of written. */
+    void warnOfOverrun(Instant slot, long millis) {
         LOG.queued()
                 .warn(
-                        "{}: the slot {} has been running for {} s, and the next one is due. No instance begins another run"
-                                + " until it ends, and other jobs on the same thread wait too. If it hangs, restart this instance. A"
-                                + " lost database connection hangs for ever unless the driver has a socket timeout: set one, such as"
-                                + " socketTimeout in the JDBC URL",
+                        "{}: the run scheduled for {} has been running for {} s, and the next one is due. No"
+                                + " instance starts another run until it ends, and other jobs on the same thread wait too."
+                                + " If it hangs, restart this instance. A lost database connection hangs forever unless the"
+                                + " driver has a socket timeout, such as socketTimeout in the JDBC URL",
                         job,
                         slot,
                         millis / 1000);
@@ -229,7 +253,10 @@ final class JobReports implements JobNotices {
         return !schedule.equals(schedule.inDefaultZone(ZoneOffset.UTC));
     }
 
-    /** Warns if the other schedule is this one in another time zone. Otherwise a release has changed it, which needs no warning. */
+    /**
+     * Warns if the previous leader had this same schedule in another time zone. Any other difference comes from a new
+     * release, and needs no warning.
+     */
     @Override
     public void scheduleDiffers(long fingerprint) {
         if (!dependsOnZone() || fingerprint == comparedFingerprint || fingerprint == fingerprintOf(schedule)) {
@@ -238,18 +265,20 @@ final class JobReports implements JobNotices {
         comparedFingerprint = fingerprint;
         Set<List<ZoneOffset>> tried = new HashSet<>();
         Set<String> names = new TreeSet<>(ZoneId.getAvailableZoneIds());
-        names.add("+00:00"); // comes first, and is the usual zone of a container
+        names.add("+00:00"); // sorts first; UTC is the usual zone of a container
         for (String name : names) {
             ZoneId zone = ZoneId.of(name).normalized();
-            // most zones have the same offsets as an earlier one, in the years that a fingerprint covers
+            // Skip a zone that has the same weekly offsets as an earlier one in 2001 to 2004, which the fingerprint
+            // covers.
             List<ZoneOffset> offsets = LongStream.range(1617, 1828)
                     .mapToObj(week -> zone.getRules().getOffset(Instant.ofEpochSecond(week * 604_800)))
                     .toList();
             if (tried.add(offsets) && fingerprintOf(schedule.inDefaultZone(zone)) == fingerprint) {
                 LOG.warn(
-                        "{}: this instance has the time zone {}, and the last leader one like {}, which gives other slots. When the"
-                                + " leader changes, the job can run twice or not at all. Name the zone in its schedule, as in"
-                                + " @Scheduled(zone = \"UTC\"), or give all instances the same zone",
+                        "{}: this instance uses the time zone {}, but the last leader used {} or an equivalent,"
+                                + " so they run the job at different times. When the leader changes, the job can run twice"
+                                + " or not at all. Name the zone in its schedule, as in @Scheduled(zone = \"UTC\"), or give"
+                                + " all instances the same zone",
                         job,
                         ZoneId.systemDefault(),
                         zone.equals(ZoneOffset.UTC) ? "UTC" : name);

@@ -17,8 +17,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot}, and this class alone knows how each
- * kind of row is named and put into them. Both are a released format. Thread-safe.
+ * Reads and writes the rows of one job in a {@link SlotStore}. A store has only the three columns of a {@link Slot};
+ * this class names each kind of row and maps it to those columns. Names and mapping are a released format, and must not
+ * change. Thread-safe.
  */
 final class JobRows {
     private static final String SCHEDULE = "/schedule";
@@ -30,7 +31,7 @@ final class JobRows {
     JobRows(String job, SlotStore store) {
         if (job.isEmpty() || job.length() > SlotStore.LONGEST_NAME) {
             throw new IllegalArgumentException(
-                    "the name of a job has 1 to " + SlotStore.LONGEST_NAME + " characters, not " + job.length());
+                    "the name of a job must have 1 to " + SlotStore.LONGEST_NAME + " characters, not " + job.length());
         }
         this.job = job;
         this.store = store;
@@ -70,7 +71,7 @@ final class JobRows {
         };
     }
 
-    /** A name that would be too long is shortened, and stays unique. */
+    /** Appends a suffix to the job's name. A result that would be too long is shortened, and a hash keeps it unique. */
     private String withSuffix(String suffix) {
         if (job.length() + suffix.length() <= SlotStore.LONGEST_NAME) {
             return job + suffix;
@@ -124,8 +125,11 @@ final class JobRows {
         }
     }
 
-    /** Returns the last slots of the other jobs that have run with this schedule, by name. Only a database can list them. */
-    Map<String, Instant> othersWith(long fingerprint) throws IOException, SQLException {
+    /**
+     * Returns the last slots of the other jobs that have run with this schedule, by name. Only a database can list
+     * them.
+     */
+    Map<String, Instant> findOtherJobsWithSchedule(long fingerprint) throws IOException, SQLException {
         Map<String, Instant> others = new TreeMap<>();
         if (store instanceof JdbcSlots database) {
             for (String row : database.namesWithToken(fingerprint)) {
@@ -141,7 +145,10 @@ final class JobRows {
         return others;
     }
 
-    /** Returns the last slot that was taken; in a gap that contains this moment, the last one there. */
+    /**
+     * Returns the last slot that was claimed. If the given time lies in a gap, returns the last slot claimed in that
+     * gap.
+     */
     Optional<Instant> lastSlotAt(Instant now) throws IOException, SQLException {
         Run last = (Run) read(RowKey.LAST);
         for (int gap = 0; gap < RowKey.GAPS && last != null && last.slot().isAfter(now); gap++) {

@@ -17,7 +17,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives a {@link RunLock} its store, its clock and the thread of its heartbeats. Used by one thread at a time. */
+/**
+ * Runs a {@link RunLock} against the real store and clock, and sends its heartbeats on a background thread. Used by one
+ * thread at a time.
+ */
 final class LockHost {
     private static final Log LOG = Log.of(ScheduledJob.class);
     private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(30);
@@ -28,13 +31,13 @@ final class LockHost {
     private final Runnable afterHeartbeat;
     private final long holder = new SecureRandom().nextLong(1L << Lock.HOLDER_BITS);
     private volatile Duration limit = DEFAULT_LIMIT;
-    /** Ends the heartbeats; null while there are none. */
-    private @Nullable CountDownLatch end;
+    /** Counted down to stop the heartbeat thread; null while there is none. */
+    private @Nullable CountDownLatch heartbeatStop;
 
     LockHost(JobRows rows, JobReports reports, Runnable afterHeartbeat) {
         this.rows = rows;
         this.afterHeartbeat = afterHeartbeat;
-        // stores of the application get no rows and no calls from other threads that they do not know
+        // A custom store may not expect additional rows or calls from a second thread, so it must opt in to the lock.
         this.kernel = new RunLock(holder, rows.keepsRunsApart(), reports, Set.of());
     }
 
@@ -56,7 +59,7 @@ final class LockHost {
 
     void setLimit(Duration newLimit) {
         if (newLimit.compareTo(Duration.ofMillis(1)) < 0) {
-            throw new IllegalArgumentException("the silence limit of a job is at least 1 ms, not " + newLimit);
+            throw new IllegalArgumentException("the silence limit of a job must be at least 1 ms, not " + newLimit);
         }
         limit = Duration.ofNanos(Durations.nanos(newLimit));
     }
@@ -67,7 +70,7 @@ final class LockHost {
         return kernel.isHeld();
     }
 
-    /** Lets the next run begin. After a failure, it is to be called again. */
+    /** Releases the lock. If this throws, the caller should try again later. */
     void release() throws IOException, SQLException {
         abandon();
         drive(kernel::release);
@@ -85,8 +88,10 @@ final class LockHost {
         }
     }
 
-    /** Whether a run on another node is in progress, as far as this node has watched it. */
-    boolean isHeldByOther() throws IOException, SQLException {
+    /**
+     * Reads the lock's row, and returns whether another node holds the lock and has not yet been silent for its limit.
+     */
+    boolean observeOtherRun() throws IOException, SQLException {
         return rows.keepsRunsApart() && kernel.observeOtherRun((Lock) rows.read(RowKey.LOCK), limitMillis(), millis());
     }
 
@@ -97,21 +102,21 @@ final class LockHost {
 
     /** Begins or ends the heartbeats, as the kernel needs them. */
     void adjustHeartbeats() {
-        if (kernel.needsHeartbeats() && end == null) {
-            CountDownLatch ended = new CountDownLatch(1);
-            Thread thread = new Thread(() -> sendHeartbeats(ended), "regente-job-" + rows.job());
+        if (kernel.needsHeartbeats() && heartbeatStop == null) {
+            CountDownLatch stop = new CountDownLatch(1);
+            Thread thread = new Thread(() -> sendHeartbeats(stop), "regente-job-" + rows.job());
             thread.setDaemon(true);
             thread.start();
-            end = ended;
-        } else if (!kernel.needsHeartbeats() && end != null) {
-            end.countDown();
-            end = null;
+            heartbeatStop = stop;
+        } else if (!kernel.needsHeartbeats() && heartbeatStop != null) {
+            heartbeatStop.countDown();
+            heartbeatStop = null;
         }
     }
 
-    private void sendHeartbeats(CountDownLatch ended) {
+    private void sendHeartbeats(CountDownLatch stop) {
         try {
-            while (!ended.await(Math.max(1, limitMillis() / HEARTBEATS_PER_LIMIT), TimeUnit.MILLISECONDS)) {
+            while (!stop.await(Math.max(1, limitMillis() / HEARTBEATS_PER_LIMIT), TimeUnit.MILLISECONDS)) {
                 if (!sendHeartbeat()) {
                     return;
                 }
@@ -121,7 +126,7 @@ final class LockHost {
         }
     }
 
-    /** Returns false if the row is no longer this node's. */
+    /** Sends one heartbeat. Returns false if another node has taken over the lock. */
     private boolean sendHeartbeat() {
         try {
             Lock stored = (Lock) rows.read(RowKey.LOCK);
@@ -130,13 +135,15 @@ final class LockHost {
                 rows.replace(RowKey.LOCK, stored, next);
             } else if (stored == null || stored.holder() != holder) {
                 LOG.warn(
-                        "{}: this node counted as dead while it runs the job, and another run may have begun",
+                        "{}: this node lost the job's lock during a run, because its heartbeats did not reach the"
+                                + " store in time. Another node may be running the job too. Check for long pauses or"
+                                + " outages, or raise silenceLimit",
                         rows.job());
                 return false;
             }
             afterHeartbeat.run();
         } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
-            LOG.queued().debug("{}: a heartbeat of its run failed", rows.job(), e);
+            LOG.queued().debug("{}: could not write a heartbeat for the job's lock", rows.job(), e);
         }
         return true;
     }

@@ -12,10 +12,12 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A slot of an {@linkplain ScheduledJob#exactlyOnce exactly-once job} that this node has taken. The work begins a transaction, calls
- * {@link #begin}, writes, calls {@link #markDone}, and commits; after any exception it rolls back. When the transaction has ended either
- * way, and before its connection is used again, it calls {@link #end}. After a rollback it may call {@link #checkRolledBack} and begin
- * again. Used by one thread.
+ * A scheduled run of an {@linkplain ScheduledJob#exactlyOnce exactly-once job} that this node has claimed and not yet
+ * committed. Used by one thread.
+ *
+ * <p>The work begins a transaction, calls {@link #begin}, does its writes, calls {@link #markDone}, and commits. After
+ * any exception it rolls back. When the transaction has ended either way, and before its connection is used again, the
+ * work calls {@link #end}. To retry after a rollback, it calls {@link #checkRolledBack} and begins again.
  */
 public final class OpenSlot {
     private final JdbcSlots store;
@@ -24,10 +26,13 @@ public final class OpenSlot {
     private final Duration idleLimit;
     private BorrowedConnection.Work<Boolean> checkTransaction = any -> true;
     private Runnable endIdleLimit = () -> {};
-    /** The row that the last transaction wrote at its beginning and deletes at its end; null if it has none. */
+    /**
+     * A marker row that the transaction inserts first and deletes last, or null. If the row is still there after a
+     * rollback, a part of the transaction was committed.
+     */
     private @Nullable String attemptRow;
 
-    private boolean hasCommittedPart;
+    private boolean hasPartialCommit;
     private boolean isMarked;
     private boolean isLost;
 
@@ -48,56 +53,63 @@ public final class OpenSlot {
         return run.token();
     }
 
-    /** Notes the transaction of this connection, so that {@link #markDone} notices if it has ended, as after a deadlock. */
+    /**
+     * Starts to watch this connection's transaction, so that {@link #markDone} notices if the database has ended it
+     * early, as after a deadlock.
+     */
     public void begin(Connection connection) throws SQLException {
         checkTransaction = Transaction.watch(connection, new Transaction.Claim() {
-            // a new name each time, or a paused leader would keep the row locked against its successor
+            // Each attempt has a new name. Otherwise a paused leader's lock on the row would block its successor.
             private final String name = "regente-attempt-" + UUID.randomUUID();
 
             @Override
-            public void make(Connection same) throws SQLException {
+            public void make(Connection watched) throws SQLException {
                 attemptRow = name;
-                store.insertIn(same, name, new SlotStore.Slot(time(), 0, false));
+                store.insertIn(watched, name, new SlotStore.Slot(time(), 0, false));
             }
 
             @Override
-            public boolean holds(Connection same) throws SQLException {
-                return store.readIn(same, name).isPresent();
+            public boolean holds(Connection watched) throws SQLException {
+                return store.readIn(watched, name).isPresent();
             }
         });
     }
 
     /**
-     * Checks after a rollback that the transaction has left nothing behind. Call it before you begin another attempt, while you hold no
-     * connection.
+     * Checks after a rollback that the transaction has left nothing behind. Call it before you begin another attempt,
+     * while you hold no connection.
      *
-     * @throws SQLException if that cannot be checked, or if a statement such as {@code TRUNCATE} has committed a part of the
-     *     transaction: do not begin again
+     * @throws SQLException if that cannot be checked, or if a statement such as {@code TRUNCATE} has committed a part
+     *     of the transaction: do not begin again
      */
     public void checkRolledBack() throws SQLException {
-        if (!hasCommittedPart && attemptRow != null && store.read(attemptRow).isPresent()) {
-            hasCommittedPart = true;
+        if (!hasPartialCommit && attemptRow != null && store.read(attemptRow).isPresent()) {
+            hasPartialCommit = true;
             store.delete(attemptRow);
         }
         attemptRow = null;
-        if (hasCommittedPart) {
+        if (hasPartialCommit) {
             throw new PartialCommitException(time());
         }
     }
 
-    /** Whether the failed work is proved to have committed some of its writes. */
-    boolean hasCommittedPart() {
+    /**
+     * Checks in the database whether the failed work has committed some of its writes. Returns false if that is
+     * unknown.
+     */
+    boolean detectPartialCommit() {
         try {
             checkRolledBack();
         } catch (SQLException e) {
-            // without the database's answer there is no proof
+            // The database did not answer, or the check has just set the flag.
         }
-        return hasCommittedPart;
+        return hasPartialCommit;
     }
 
     /**
-     * Marks the slot as done in the transaction of this connection, directly before its commit. The transaction then locks the row of
-     * the slot; so PostgreSQL, MySQL and MariaDB are told to end it if it now stays idle for the silence limit of the job.
+     * Marks the slot as done in the transaction of this connection, directly before its commit. The transaction then
+     * locks the row of the slot; so PostgreSQL, MySQL and MariaDB are told to end it if it now stays idle for the
+     * silence limit of the job.
      *
      * @throws SQLException also if another node has taken the slot: roll back
      */
@@ -109,13 +121,13 @@ public final class OpenSlot {
         endIdleLimit = IdleLimit.set(connection, idleLimit);
         if (!store.replaceIn(connection, row, JobRows.encode(run), JobRows.encode(run.asDone()))) {
             isLost = true;
-            throw new SQLException("another instance has taken the slot " + time() + " of " + row
-                    + " during this run, which is therefore rolled back");
+            throw new SQLException("another instance has taken over the run of " + row + " scheduled for " + time()
+                    + ", so this attempt is rolled back");
         }
         isMarked = true;
     }
 
-    /** Gives the connection the idle limit back that it had before. */
+    /** Restores the idle timeout that the connection had before {@link #markDone}. */
     public void end() {
         endIdleLimit.run();
         endIdleLimit = () -> {};

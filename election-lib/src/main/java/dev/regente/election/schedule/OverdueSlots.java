@@ -11,12 +11,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts the slots of a job that nobody takes, on a node that does not lead. The leader may be an instance without this job, which cannot
- * know of it. Reads the store once at the start, and then only when a slot should have been taken. Used by one thread at a time.
+ * Lets a follower count the slots of a job that no node has run in time. The leader cannot always report them, because
+ * it may be an instance that does not have this job. Reads the store once at the start, and then only when a slot
+ * should have been claimed. Used by one thread at a time.
  */
 final class OverdueSlots {
     private static final Log LOG = Log.of(ScheduledJob.class);
-    /** Longer than a failover with the default lease. */
+    /** How late a slot may be before it counts. This is longer than a failover with the default lease. */
     private static final Duration GRACE = Duration.ofSeconds(10);
 
     private static final Duration BETWEEN_READS = Duration.ofSeconds(5);
@@ -26,8 +27,8 @@ final class OverdueSlots {
     private final JobRows rows;
     private final LockHost lock;
     private final JobReports reports;
-    /** Whether slots that pass during a run must still run, and so count. */
-    private final boolean waitBehindRuns;
+    /** Whether slots also count while they wait for an earlier run, as those of exactly-once jobs do. */
+    private final boolean countsDuringRuns;
     /** The time of the last read; null before the first. */
     private @Nullable Instant readAt;
     /** No slot is overdue before this. */
@@ -41,8 +42,8 @@ final class OverdueSlots {
             JobRows rows,
             LockHost lock,
             JobReports reports,
-            boolean waitBehindRuns) {
-        this.waitBehindRuns = waitBehindRuns;
+            boolean countsDuringRuns) {
+        this.countsDuringRuns = countsDuringRuns;
         this.slots = slots;
         this.createdAt = createdAt;
         this.rows = rows;
@@ -50,17 +51,17 @@ final class OverdueSlots {
         this.reports = reports;
     }
 
-    /** Thread-safe. */
+    /** Returns the number of overdue slots. Thread-safe. */
     int count() {
         return count;
     }
 
-    /** This node leads, and runs the slots itself. */
+    /** Sets the count to 0. Called when this node leads, and so runs the slots itself. */
     void reset() {
-        set(0);
+        setCount(0);
     }
 
-    void check(Instant now) {
+    void update(Instant now) {
         boolean isQuiet = readAt != null
                 && !now.isBefore(readAt)
                 && (now.isBefore(quietUntil) || now.isBefore(readAt.plus(BETWEEN_READS)));
@@ -70,37 +71,38 @@ final class OverdueSlots {
         boolean isFirst = readAt == null;
         readAt = now;
         try {
-            if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion leaders) {
-                reports.scheduleDiffers(leaders.fingerprint());
+            if (isFirst && reports.dependsOnZone() && rows.read(RowKey.SCHEDULE) instanceof ScheduleVersion stored) {
+                reports.scheduleDiffers(stored.fingerprint());
             }
-            // earlier slots may be those of another schedule, or of a former name
+            // Slots from before this job's creation may belong to another schedule or a former name.
             Instant from = rows.lastSlotAt(now).filter(createdAt::isBefore).orElse(createdAt);
             Instant next = slots.next(from);
             quietUntil = next == null ? Instant.MAX : next.plus(GRACE);
             int late = slots.countBetween(from, now.minus(GRACE));
-            int overdue = late == 0 || (!waitBehindRuns && lock.isHeldByOther()) ? 0 : late;
+            int overdue = late == 0 || (!countsDuringRuns && lock.observeOtherRun()) ? 0 : late;
             if (overdue > 0 && count == 0) {
                 LOG.warn(
-                        "{}: no node has run the slot {}, and this one does not lead. Either the leader's scheduler is busy"
-                                + " with other jobs or an earlier slot; or the leader lacks this job, or has another schedule."
-                                + " Instances with different jobs need job groups or other cluster names",
+                        "{}: no node has started the run scheduled for {}, and this node is not the leader. The"
+                                + " leader's scheduler may be busy with other jobs or an earlier run, or the leader may"
+                                + " lack this job or have another schedule. If instances have different jobs, use job"
+                                + " groups or separate cluster names",
                         rows.job(),
                         next);
             }
-            set(overdue);
+            setCount(overdue);
         } catch (IOException | SQLException e) {
             lock.kernel().storeFailed();
-            LOG.debug("{}: its last slot cannot be read", rows.job(), e);
+            LOG.debug("{}: could not read the job's last run from the store", rows.job(), e);
         }
     }
 
-    private void set(int overdue) {
+    private void setCount(int overdue) {
         if (overdue != count) {
             if (overdue == 0) {
-                LOG.info("{}: no slot is overdue any more", rows.job());
+                LOG.info("{}: no scheduled run is overdue any more", rows.job());
             }
             count = overdue;
-            reports.tell(it -> it.overdue(rows.job(), overdue));
+            reports.notifyListener(it -> it.overdue(rows.job(), overdue));
         }
     }
 }

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A job that runs once for each slot of a schedule, on the leader. Every node creates the same job, and calls {@link #runDue} about
- * once a second:
+ * A job that runs on the leader, once for each time at which its schedule is due. Such a scheduled run is called a
+ * <em>slot</em>. Every node creates the same job, and calls {@link #runDue} about once a second:
  *
  * <pre>{@code
  * ScheduledJob report = ScheduledJob.of(
@@ -34,21 +34,25 @@ import org.jspecify.annotations.Nullable;
  * executor.scheduleWithFixedDelay(() -> report.runDue(election), 0, 1, TimeUnit.SECONDS);
  * }</pre>
  *
- * <p>No slot is taken twice, even if clocks are wrong or leaders change. The next leader runs a slot that passed without a leader.
- * A slot that was taken too early, by a node whose clock was ahead, does not hold up the slots before it. After a change of the
- * schedule, the slots of the new one begin with the release that changed it.
+ * <p>The leader claims each slot in a shared store before it runs it, so no slot is claimed twice, even if clocks are
+ * wrong or leaders change. A slot that passed while there was no leader is run by the next leader. If a node whose
+ * clock is ahead claims a future slot, the slots before it still run. A changed schedule applies from the time of its
+ * deployment.
  *
- * <p>With the stores of {@link SlotStore}, a run begins only when the one before has ended, also on a node that has lost the leadership;
- * or when that node has been {@linkplain #silenceLimit silent} for too long.
+ * <p>With the built-in stores, a run begins only when the previous one has ended, even if that runs on a former leader,
+ * or when its node has been {@linkplain #silenceLimit silent} for too long.
  *
- * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. It logs this, and skips the slot or
- * {@linkplain #repeatsInterrupted repeats} it. Writes to the database of the slots are committed exactly once if the job is created by
- * {@link #exactlyOnce} or {@link #inTransaction}.
+ * <p>A node may fail in the middle of the work, and the next leader cannot know how much was done. It logs this, and
+ * skips the slot or {@linkplain #repeatsInterrupted repeats} it. Writes to the database of the slots are committed
+ * exactly once if the job is created by {@link #exactlyOnce} or {@link #inTransaction}.
  *
  * <p>Thread-safe.
  */
 public final class ScheduledJob {
-    /** After this time an exactly-once job that catches up leaves its thread to other tasks, until the next poll. */
+    /**
+     * After this time an exactly-once job interrupts its catching up until the next poll, so that other tasks can use
+     * the thread.
+     */
     private static final long LONGEST_CATCH_UP_MILLIS = 5_000;
 
     private final String name;
@@ -65,7 +69,7 @@ public final class ScheduledJob {
 
     private final FailureStreak failures = new FailureStreak();
 
-    /** Why this process runs the job no more, or null. */
+    /** Why this process has stopped the job permanently, or null. */
     private volatile @Nullable String stoppedBecause;
 
     private volatile boolean repeatInterrupted;
@@ -73,8 +77,8 @@ public final class ScheduledJob {
     private volatile int maxCatchUp;
     private volatile BooleanSupplier condition = () -> true;
     private volatile @Nullable Running running;
-    /** The last run of which the log has said that it overruns. */
-    private volatile @Nullable Running reported;
+    /** The last run that was logged as taking too long. */
+    private volatile @Nullable Running lastOverrun;
 
     private record Running(Instant slot, long beganMillis) {
         long millis() {
@@ -97,15 +101,20 @@ public final class ScheduledJob {
     /** The work of a slot in a transaction. */
     @FunctionalInterface
     public interface TransactionWork {
-        /** Does the work; must not end the transaction. An exception is logged, and the next call tries the slot again;
-         * after three failures of one slot, only after a pause that doubles from a second to a minute. */
+        /**
+         * Does the work, which must not end the transaction. An exception is logged, and the next poll retries the
+         * slot. After three failures of one slot, retries wait for a delay that doubles from a second to a minute.
+         */
         void run(Instant slot, Connection connection) throws Exception;
     }
 
     /** The work of a slot in a transaction that it begins and commits itself. */
     @FunctionalInterface
     public interface CommittingWork {
-        /** Does the work as {@link OpenSlot} describes. After an exception the slot is tried again, unless it was committed. */
+        /**
+         * Does the work as {@link OpenSlot} describes. After an exception the slot is retried, unless the store shows
+         * that its transaction was committed.
+         */
         void run(OpenSlot slot) throws Exception;
     }
 
@@ -134,16 +143,20 @@ public final class ScheduledJob {
         return new ScheduledJob(name, schedule, slots, SlotWork.plain(work), Clock.systemUTC());
     }
 
-    /** Creates a job whose work writes to the database of the slots, in the same transaction: it is done exactly once. */
+    /**
+     * Creates a job whose work writes to the database of the slots, in the same transaction: it is done exactly once.
+     */
     public static ScheduledJob inTransaction(String name, Schedule schedule, JdbcSlots slots, TransactionWork work) {
         return new ScheduledJob(name, schedule, slots, SlotWork.inTransaction(slots, work), Clock.systemUTC());
     }
 
     /**
-     * Creates a job whose work has a transaction of its own on the database of the slots, such as one of a framework, and marks its slot
-     * as done in it. Its writes are committed once for each slot. A failed or interrupted slot is tried again, after a pause that doubles
-     * from a second to a minute, and holds up the later ones. A slot is given up only when {@linkplain #catchesUp so many} newer ones are
-     * due; by default 10,000. If a failed attempt is proved to have committed some of its writes, as {@code TRUNCATE} does on MySQL, this
+     * Creates a job whose database writes are committed once for each slot. The work manages its own transaction on the
+     * database of the slots, for example through a framework, and marks its slot as done in that transaction.
+     *
+     * <p>A failed or interrupted slot is retried after a delay that doubles from a second to a minute, and later slots
+     * wait for it. A slot is dropped only when it exceeds the {@linkplain #catchesUp catch-up limit}, by default 10,000
+     * slots. If a failed attempt is found to have committed some of its writes, as {@code TRUNCATE} does on MySQL, this
      * object runs no further slot, and {@link #whyNotRunning} says why.
      */
     public static ScheduledJob exactlyOnce(String name, Schedule schedule, JdbcSlots slots, CommittingWork work) {
@@ -151,8 +164,9 @@ public final class ScheduledJob {
     }
 
     /**
-     * Makes the next leader repeat a slot whose work did not end, not skip it. A silent old leader may still work on it. Work that a
-     * guard refuses with a {@link dev.regente.election.fencing.StaleTokenException}, also as a cause, has not ended either.
+     * Makes the next leader repeat an interrupted run instead of skipping it. The old leader may only be paused, and
+     * still finish that run. A run that fails with a {@link dev.regente.election.fencing.StaleTokenException}, also as
+     * a cause, is repeated too.
      */
     public ScheduledJob repeatsInterrupted() {
         repeatInterrupted = true;
@@ -160,9 +174,10 @@ public final class ScheduledJob {
     }
 
     /**
-     * Sets how long the next run waits for one whose node has stopped reporting it; default 30 s. A node reports its run to the store six
-     * times in this period, however long the run takes. So this is the delay after a crash, and the longest pause, or time without a
-     * connection, that cannot lead to two runs at once. It has no effect with a {@link SlotStore} of your own.
+     * Sets how long the next run waits for a run whose node has stopped sending heartbeats; default 30 s. A running
+     * node writes six heartbeats to the store in this period, so the limit does not restrict how long a run may take.
+     * It is the delay after a crash, and also the longest pause or loss of connection that cannot lead to two runs at
+     * once. It has no effect with a {@link SlotStore} of your own.
      *
      * @param limit at least 1 ms
      */
@@ -180,7 +195,10 @@ public final class ScheduledJob {
         return this;
     }
 
-    /** Sets a condition that is asked before each slot. While it is false, no slot is taken; the last ones are caught up later. */
+    /**
+     * Sets a condition that is checked before each slot. While it is false, no slot is claimed; the newest ones are
+     * caught up later.
+     */
     public ScheduledJob runsWhile(BooleanSupplier mayRun) {
         condition = Objects.requireNonNull(mayRun, "runsWhile");
         return this;
@@ -193,23 +211,25 @@ public final class ScheduledJob {
     }
 
     /**
-     * Names the exceptions of the work that other code logs, such as a framework's error handler. For these the job logs
-     * no error, but only a line at INFO that says whether the run is retried. By default the job logs all exceptions.
+     * Names the exceptions of the work that other code logs, such as a framework's error handler. For these the job
+     * logs no error, but only a line at INFO that says whether the run is retried. By default the job logs all
+     * exceptions.
      */
     public ScheduledJob failuresLoggedElsewhere(Predicate<Throwable> isLogged) {
         reports.setLoggedElsewhere(Objects.requireNonNull(isLogged, "failuresLoggedElsewhere"));
         return this;
     }
 
-    /** Lets the job go on after the last slot that was taken under another name, if that is the later one. */
+    /** Declares a former name of the job. The job continues after the last slot that ran under either name. */
     public ScheduledJob renamedFrom(String oldName) {
         rows.setFormerName(Objects.requireNonNull(oldName, "renamedFrom"));
         return this;
     }
 
     /**
-     * Prepares the job for a deployment that moves it here from another election, whose tokens cannot be compared with these. It is then
-     * left to a leader with a larger token until a slot is late; otherwise both would ask for larger tokens every few seconds.
+     * Prepares the job for a rolling deployment that moves it to this election from another one, whose tokens are
+     * unrelated. While the other leader has the larger token, this one takes over only when a slot is late. Otherwise
+     * the two leaders would outbid each other's tokens every few seconds.
      */
     public ScheduledJob takesOverWhenLate() {
         waitsUntilLate = true;
@@ -221,7 +241,7 @@ public final class ScheduledJob {
         return name;
     }
 
-    /** Returns the last slot that a node took, from the store; empty if the job never ran. */
+    /** Reads the last slot that any node has claimed from the store; empty if the job never ran. */
     public Optional<Instant> lastSlot() throws IOException, SQLException {
         return rows.lastSlotAt(clock.now());
     }
@@ -231,30 +251,35 @@ public final class ScheduledJob {
         return Optional.ofNullable(schedule.next(clock.now()));
     }
 
-    /** Returns why this node, which leads, cannot run the slots of the job now. Empty if it can, and on other nodes, unless the job has stopped here for good. */
+    /**
+     * Returns why this node cannot run the job although it leads, or empty if it can. On a follower it is empty, unless
+     * the job has stopped permanently there.
+     */
     public Optional<String> whyNotRunning() {
         if (stoppedBecause != null) {
             return Optional.of(stoppedBecause);
         }
-        Running run = isExactlyOnce() ? overrun() : null;
+        Running run = isExactlyOnce() ? findOverrun() : null;
         return run == null
                 ? Optional.ofNullable(reports.trouble())
-                : Optional.of("the slot " + run.slot() + " has been running for " + run.millis() / 1000
-                        + " s, and the later ones wait");
+                : Optional.of("the run scheduled for " + run.slot() + " has been running for " + run.millis() / 1000
+                        + " s, and later runs wait for it");
     }
 
-    /** Returns the present run if it has lasted longer than the silence limit, and the next slot is due. It may hang. */
-    private @Nullable Running overrun() {
+    /**
+     * Returns the present run if it has lasted longer than the silence limit, and the next slot is due. It may hang.
+     */
+    private @Nullable Running findOverrun() {
         Running run = running;
         Instant next = run != null && run.millis() > lock.limitMillis() ? schedule.next(run.slot()) : null;
         return next != null && next.isBefore(clock.now()) ? run : null;
     }
 
     private void warnOfOverrun() {
-        Running run = overrun();
-        if (run != null && !run.equals(reported)) {
-            reported = run;
-            reports.overruns(run.slot(), run.millis());
+        Running run = findOverrun();
+        if (run != null && !run.equals(lastOverrun)) {
+            lastOverrun = run;
+            reports.warnOfOverrun(run.slot(), run.millis());
         }
     }
 
@@ -263,18 +288,18 @@ public final class ScheduledJob {
     }
 
     /**
-     * Returns how many slots no node has taken ten seconds after their time, while no run is in progress: the leader may lack this job. Those of
-     * an exactly-once job also count while they wait behind a run.
-     * Counted by {@link #runDue} on nodes that do not lead, from the creation of this job; 0 on the leader. Does not block.
+     * Returns how many slots are more than ten seconds late while no run is in progress, for example because the leader
+     * lacks this job. Slots of an exactly-once job also count while they wait for an earlier run. {@link #runDue}
+     * updates the count on followers, from the creation of this job on; on the leader it is 0. Does not block.
      */
     public int overdueSlots() {
         return overdue.count();
     }
 
     /**
-     * Runs the slots that are due and that no node has taken. Runs nothing if this node does not lead, or while another thread
-     * runs them. Returns when their work has ended. Throws no exception, since that would end a periodic task of an executor. A new
-     * job has no slots before its creation.
+     * Runs the slots that are due and that no node has claimed, and returns when their work has ended. Runs nothing if
+     * this node does not lead, or while another thread is in this method. Throws no exception, since that would cancel
+     * a periodic task of an executor. A new job has no slots before its creation.
      *
      * @return the number of slots that ran
      */
@@ -286,7 +311,7 @@ public final class ScheduledJob {
         try {
             poll.run();
         } catch (Throwable e) {
-            poll.failed(e); // also an OutOfMemoryError
+            poll.handleFailure(e); // also an OutOfMemoryError
         } finally {
             lock.abandon();
             polling.unlock();
@@ -327,7 +352,7 @@ public final class ScheduledJob {
                     waitsUntilLate);
             kernel.beginPoll(settings, now);
             reports.setElection(election);
-            for (Step step; (step = kernel.next(token(now), LockHost.millis())) != null; ) {
+            for (Step step; (step = kernel.next(currentToken(now), LockHost.millis())) != null; ) {
                 lock.adjustHeartbeats();
                 if (step instanceof Step.Work slot) {
                     doWork(slot);
@@ -336,31 +361,32 @@ public final class ScheduledJob {
                 }
             }
             if (trouble == null && kernel.failedSlot() != null) {
-                trouble = reports.holdsUp(kernel.failedSlot());
+                trouble = reports.describeFailedSlot(kernel.failedSlot());
                 isTroubleLogged = true;
             } else if (trouble == null && kernel.blockingFutureSlot() != null) {
-                trouble = "no slot runs until after " + kernel.blockingFutureSlot()
-                        + ", which is taken already. The clock of this"
-                        + " node is behind, or that of an earlier leader was ahead";
+                trouble = "the job will not run until after " + kernel.blockingFutureSlot()
+                        + ", because the store records that run as started already. This node's clock is behind, or"
+                        + " an earlier leader's clock was ahead";
             }
             if (trouble != null || !kernel.hasTokenConflict()) {
                 reports.setTrouble(trouble, isTroubleLogged);
             }
         }
 
-        private long token(Instant now) {
-            // a pool or a file would refuse an interrupted thread, and this node still owes the store its last writes
+        private long currentToken(Instant now) {
+            // Clear the interrupt until the poll ends. A pool or a file would refuse an interrupted thread, and this
+            // node must still release its claim and its lock.
             wasInterrupted |= Thread.interrupted();
-            boolean yields = isExactlyOnce() && ran > 0 && LockHost.millis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
+            boolean mustYield = isExactlyOnce() && ran > 0 && LockHost.millis() - beganMillis > LONGEST_CATCH_UP_MILLIS;
             if (wasInterrupted
-                    || yields
+                    || mustYield
                     || stoppedBecause != null
                     || !kernel.needsToken()
                     || !condition.getAsBoolean()) {
                 return SlotKernel.NO_TOKEN;
             }
             Optional<Lead> lead = election.lead();
-            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.check(now));
+            lead.ifPresentOrElse(any -> overdue.reset(), () -> overdue.update(now));
             return lead.map(Lead::token).orElse(SlotKernel.NO_TOKEN);
         }
 
@@ -376,7 +402,7 @@ public final class ScheduledJob {
                 ran++;
                 reports.setTrouble(trouble, isTroubleLogged);
             }
-            reports.ran(slot.run().slot(), work.mode(), result);
+            reports.reportRun(slot.run().slot(), work.mode(), result);
             if (result.thrown() instanceof PartialCommitException partial) {
                 stoppedBecause = partial.getMessage();
             } else if (work.mode() == Mode.IN_TRANSACTION && result.thrown() != null) {
@@ -393,7 +419,7 @@ public final class ScheduledJob {
                     reports.warnIfRenamed(rows);
                 }
             } catch (IOException | SQLException | RuntimeException e) {
-                failed(e);
+                handleFailure(e);
             }
         }
 
@@ -401,14 +427,15 @@ public final class ScheduledJob {
             return step instanceof Step.Replace write && write.key().equals(RowKey.LAST) && write.expected() == null;
         }
 
-        void failed(Throwable failure) {
+        void handleFailure(Throwable failure) {
             try {
                 kernel.storeFailed();
-                trouble = "its slots cannot be read or written now: " + failure;
+                trouble =
+                        "the job cannot run, because its state cannot be read from or written to the store: " + failure;
                 isTroubleLogged = false;
                 reports.setTrouble(trouble, isTroubleLogged);
                 if (BorrowedConnection.isCallersTransaction(failure)) {
-                    reports.tell(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
+                    reports.notifyListener(it -> it.ran(name, clock.now(), Duration.ZERO, failure));
                 }
             } catch (OutOfMemoryError e) {
                 reports.setOutOfMemory();

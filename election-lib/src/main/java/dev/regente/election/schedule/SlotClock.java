@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
-/** The time for a job: that of this node, or that of the cluster if this node's clock is wrong. */
+/** The clock by which a job runs: this node's own, or the cluster's time if this node's clock is wrong. */
 final class SlotClock {
     private static final Log LOG = Log.of(ScheduledJob.class);
-    /** More than messages between the nodes can explain. */
+    /** A larger offset from the other nodes cannot be explained by network delays. */
     private static final Duration TOLERATED = Duration.ofSeconds(10);
 
     private final String job;
@@ -27,14 +27,18 @@ final class SlotClock {
         return clock.instant().truncatedTo(ChronoUnit.MILLIS);
     }
 
-    /** Returns the time as the cluster knows it. */
+    /**
+     * Returns this node's time, corrected by its offset from the cluster if that is too large. Warns when it becomes
+     * so.
+     */
     Instant now(LeaderElection election) {
         Duration ahead = election.clockOffset().orElse(Duration.ZERO);
         boolean wasWrong = wrong;
         wrong = ahead.abs().compareTo(TOLERATED) > 0;
         if (wrong && !wasWrong) {
             LOG.warn(
-                    "{}: the clock of this node is {} s {} those of the others, and its slots run by those",
+                    "{}: the clock of this node is {} s {} those of the other nodes, so the job uses the"
+                            + " cluster's time instead. Synchronize the clock, for example with NTP",
                     job,
                     ahead.abs().toSeconds(),
                     ahead.isNegative() ? "behind" : "ahead of");

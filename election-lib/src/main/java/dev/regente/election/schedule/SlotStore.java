@@ -10,7 +10,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the last slot of each job that was taken. All nodes of a cluster use the same store. Thread-safe; methods block.
+ * Stores the last scheduled run (<em>slot</em>) that was claimed for each job. All nodes of a cluster use the same
+ * store. Thread-safe; methods block.
  *
  * @see #inDatabase
  * @see #inFiles
@@ -28,7 +29,7 @@ public interface SlotStore {
      */
     record Slot(Instant time, long token, boolean done) {}
 
-    /** The last slot that was taken, or empty if the job never ran. */
+    /** Returns the last slot that was claimed, or empty if the job never ran. */
     Optional<Slot> read(String job) throws IOException, SQLException;
 
     /**
@@ -39,7 +40,10 @@ public interface SlotStore {
      */
     boolean replace(String job, @Nullable Slot expected, Slot slot) throws IOException, SQLException;
 
-    /** Whether jobs may also keep a row {@code JOB/running} here, which another thread renews, so that runs on two nodes do not overlap. */
+    /**
+     * Returns whether this store supports the lock that keeps runs on two nodes from overlapping. A job then stores an
+     * additional row {@code JOB/running}, and updates it from a second thread.
+     */
     default boolean keepsRunsApart() {
         return this instanceof JdbcSlots || this instanceof FileSlots;
     }

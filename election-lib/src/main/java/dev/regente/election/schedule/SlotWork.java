@@ -11,12 +11,15 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The application's work for a slot, in one of its three forms, and what its end means for the slot. */
+/**
+ * Calls the application's work for a slot in one of the three {@linkplain Mode modes}, and translates its result or
+ * exception into an {@link Outcome} for the kernel.
+ */
 record SlotWork(Mode mode, Call call) {
     private static final Log LOG = Log.of(ScheduledJob.class);
-    private static final int MOST_CAUSES = 20;
+    private static final int MAX_CAUSES = 20;
 
-    /** Calls the application, and returns the outcome unless that throws. */
+    /** One call of the application's work. */
     @FunctionalInterface
     interface Call {
         Outcome run(String row, Step.Work slot, Duration silenceLimit) throws Exception;
@@ -54,18 +57,24 @@ record SlotWork(Mode mode, Call call) {
             try {
                 work.run(open);
             } catch (Exception e) {
-                if (open.hasCommittedPart()) {
+                if (open.detectPartialCommit()) {
                     PartialCommitException partial = new PartialCommitException(open.time());
                     partial.addSuppressed(e);
                     throw partial;
                 } else if (!open.isLost()) {
                     throw e;
                 }
-                LOG.warn("{}: another instance has taken the slot {}, so this run is rolled back", row, open.time());
+                LOG.warn(
+                        "{}: another instance has taken over the run scheduled for {}, so this attempt is rolled"
+                                + " back",
+                        row,
+                        open.time());
                 return Outcome.UNFINISHED;
             }
             if (!open.isMarked()) {
-                throw new IllegalStateException("the work has ended without a commit of its slot");
+                throw new IllegalStateException(
+                        "the work of an exactly-once job returned without calling OpenSlot.markDone: call it"
+                                + " before the commit");
             }
             return Outcome.COMMITTED;
         });
@@ -78,14 +87,14 @@ record SlotWork(Mode mode, Call call) {
         try {
             outcome = call.run(row, slot, silenceLimit);
         } catch (InterruptedException e) {
-            // the slot of interrupted work stays open, and the next leader logs that
+            // The slot of interrupted work stays open, and the leader that finds it logs a warning.
             Thread.currentThread().interrupt();
             thrown = mode == Mode.EXACTLY_ONCE ? e : null;
             outcome = mode == Mode.EXACTLY_ONCE ? Outcome.FAILED : Outcome.UNFINISHED;
         } catch (Throwable e) {
             thrown = e;
             outcome = switch (mode) {
-                case PLAIN -> repeatsInterrupted && isRefusal(e) ? Outcome.FAILED : Outcome.ENDED;
+                case PLAIN -> repeatsInterrupted && isCausedByStaleToken(e) ? Outcome.FAILED : Outcome.ENDED;
                 case IN_TRANSACTION -> Outcome.UNFINISHED;
                 case EXACTLY_ONCE -> Outcome.FAILED;
             };
@@ -93,9 +102,9 @@ record SlotWork(Mode mode, Call call) {
         return new Result(outcome, Duration.ofNanos(NanoClock.nanos() - began), thrown);
     }
 
-    private static boolean isRefusal(Throwable failure) {
+    private static boolean isCausedByStaleToken(Throwable failure) {
         return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MOST_CAUSES)
+                .limit(MAX_CAUSES)
                 .anyMatch(StaleTokenException.class::isInstance);
     }
 }

@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** An election on which only {@code lead}, {@code isLeader} and {@code clockOffset} may be called. */
+/** A stub election that supports only {@code lead}, {@code isLeader} and {@code clockOffset}. */
 public record LeadOnly(Supplier<Optional<Lead>> answer, Optional<Duration> clockOffset) implements LeaderElection {
     public LeadOnly(Supplier<Optional<Lead>> answer) {
         this(answer, Optional.empty());
