@@ -21,7 +21,7 @@ class FencingHeaderTest {
     void malformedTokenIsRejected(String value) {
         assertThatThrownBy(() -> FencingHeader.parse(value))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the header Fencing-Token is not a token: that is a whole number from 1 to"
+                .hasMessage("the header Fencing-Token is not a token: it must be a whole number from 1 to"
                         + " 9223372036854775807");
     }
 

@@ -115,7 +115,8 @@ class FileGuardTest {
         flip(SECOND_COPY + 9);
         assertThatThrownBy(() -> guard.seal(6))
                 .isInstanceOf(UncheckedIOException.class)
-                .hasMessageContaining("guard cannot be used: it is damaged, neither of its two copies can be read");
+                .hasMessageContaining(
+                        "guard cannot be used: it is damaged: neither of its two copies of the token can be read");
         assertThatThrownBy(() -> FileGuard.open(file)).hasMessageContaining("cannot be opened: it is damaged");
         Files.write(file, new byte[0]);
         assertThatThrownBy(guard::highest).hasMessageContaining("damaged");
@@ -154,7 +155,7 @@ class FileGuardTest {
                     CompletableFuture.runAsync(() -> impatient.seal(6), runnable -> new Thread(runnable).start());
             assertThatThrownBy(next::join)
                     .hasCauseInstanceOf(UncheckedIOException.class)
-                    .hasMessageContaining("cannot be used: another thread of this process is still inside its work");
+                    .hasMessageContaining("cannot be used: another thread of this process still holds the guard");
             assertThat(CompletableFuture.supplyAsync(() -> FileGuard.open(file).highest())
                             .join())
                     .as("opening an existing guard waits for nobody")
@@ -178,7 +179,7 @@ class FileGuardTest {
                 .singleElement()
                 .asString()
                 .startsWith("waiting for the guard " + file + " for ")
-                .endsWith(" s: another process is still inside its work. If it is paused or hangs, resume or end it");
+                .endsWith(" s: another process still holds it. If that holder is paused or hangs, resume or stop it");
     }
 
     @Test

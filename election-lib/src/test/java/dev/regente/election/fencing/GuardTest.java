@@ -74,7 +74,7 @@ class GuardTest {
     void zeroTokenIsRejected(FencingGuard guard) {
         assertThatThrownBy(() -> guard.seal(0))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("a fencing token is 1 or more, not 0");
+                .hasMessage("a fencing token must be 1 or more, not 0");
         assertThat(guard.highest()).isZero();
     }
 
@@ -85,7 +85,7 @@ class GuardTest {
             assertThatThrownBy(() -> guard.seal(4)).isInstanceOf(StaleTokenException.class);
             assertThatThrownBy(() -> guard.seal(6))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("under the token 5 cannot admit the token 6");
+                    .hasMessageContaining("with token 6 inside work that holds it with token 5");
             return guard.call(5, () -> "inner");
         });
         assertThat(answer).isEqualTo("inner");

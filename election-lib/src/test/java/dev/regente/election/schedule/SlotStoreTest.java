@@ -78,7 +78,8 @@ public class SlotStoreTest {
         keepsTheLastSlotOfEachJob(store);
         Files.writeString(directory.resolve("new/slots/report.slot"), "torn");
         assertThatThrownBy(() -> store.read("report"))
-                .hasMessageContaining("report.slot does not hold a slot, but 'torn'");
+                .hasMessageContaining(
+                        "report.slot is damaged: expected a time, a token and true or false, but found 'torn'");
     }
 
     @ParameterizedTest

@@ -9,48 +9,55 @@ import org.springframework.beans.factory.NoUniqueBeanDefinitionException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 
-/** The database of the application, which is its only one or the one that is {@code @Primary}, and Regente's connections to it. */
+/**
+ * Finds the application's {@code DataSource}, which is its only one or the {@code @Primary} one, and owns Regente's
+ * dedicated connections to that database.
+ */
 final class ApplicationDatabase implements AutoCloseable {
     private final ObjectProvider<DataSource> databases;
-    private final boolean wantsOwn;
-    private final Map<String, OwnConnections> connections = new ConcurrentHashMap<>();
+    private final boolean usesDedicatedConnections;
+    private final Map<String, DedicatedConnections> connections = new ConcurrentHashMap<>();
 
     ApplicationDatabase(ObjectProvider<DataSource> databases, Environment environment) {
         this.databases = databases;
-        this.wantsOwn = new NodeSettings(environment)
+        this.usesDedicatedConnections = new NodeSettings(environment)
                 .read("regente.own-connections", Boolean.class)
                 .orElse(true);
     }
 
     /**
-     * Returns the application's bean; null if there is none.
+     * Returns the application's {@code DataSource}, or null if there is none. Fails startup if there are several.
      *
-     * @param need begins the message if there are several
-     * @param remedy ends it
+     * @param need the beginning of the error message, such as "job groups need"
+     * @param remedy what the user should do about several {@code DataSource}s
      */
     @Nullable
     DataSource find(String need, String remedy) {
         try {
             return databases.getIfAvailable();
         } catch (NoUniqueBeanDefinitionException e) {
-            // without the cause, for which Spring Boot has a message of its own that names neither need nor remedy
+            // The cause is left out. Spring Boot would print its own message for it, which names neither the feature
+            // nor the remedy.
             throw new SettingException(
                     need + " one database, and there are several DataSources: " + e.getBeanNamesFound(), remedy);
         }
     }
 
-    /** Returns the application's bean, or refuses the start in the name of this user. */
-    DataSource require(String user) {
-        DataSource database = find(user + " needs", "mark one as @Primary");
+    /**
+     * Returns the application's {@code DataSource}, or fails startup with a message that names the feature that needs
+     * it.
+     */
+    DataSource require(String feature) {
+        DataSource database = find(feature + " needs", "mark one as @Primary");
         if (database == null) {
             throw new SettingException(
-                    user + " needs a DataSource bean, and there is none",
+                    feature + " needs a DataSource bean, and there is none",
                     "set spring.datasource.url, and add spring-boot-starter-jdbc and the database's driver");
         }
         return database;
     }
 
-    /** Whether this is, or wraps, Spring's {@code DataSource} that routes by thread. */
+    /** Returns whether the {@code DataSource} is, or wraps, Spring's {@code AbstractRoutingDataSource}. */
     static boolean isRouting(DataSource database) {
         try {
             return database.isWrapperFor(
@@ -60,14 +67,19 @@ final class ApplicationDatabase implements AutoCloseable {
         }
     }
 
-    /** Returns the connections for one purpose. Each purpose has its own, so that it never waits behind a statement of another. */
-    OwnConnections connections(String purpose, int most, OwnConnections.Check check) {
+    /**
+     * Returns the connections for one purpose, such as elections or jobs. Each purpose has a pool of its own, so that a
+     * slow statement of one never delays another.
+     */
+    DedicatedConnections connections(String purpose, int maxSize, DedicatedConnections.Check check) {
         return connections.computeIfAbsent(
-                purpose, any -> new OwnConnections(databases.getObject(), purpose, wantsOwn ? most : 0, check));
+                purpose,
+                any -> new DedicatedConnections(
+                        databases.getObject(), purpose, usesDedicatedConnections ? maxSize : 0, check));
     }
 
     @Override
     public void close() {
-        connections.values().forEach(OwnConnections::close);
+        connections.values().forEach(DedicatedConnections::close);
     }
 }

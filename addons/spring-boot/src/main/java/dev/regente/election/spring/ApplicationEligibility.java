@@ -7,7 +7,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 
-/** Whether this instance may lead the application or a job group: it is ready, and its {@link EligibilityCheck} beans agree. */
+/**
+ * Decides whether this instance may lead the application or a job group: it must be ready for traffic, and all its
+ * {@link EligibilityCheck} beans must agree.
+ */
 final class ApplicationEligibility {
     private final ApplicationAvailability availability;
     private final ObjectProvider<EligibilityCheck> checks;
@@ -19,13 +22,16 @@ final class ApplicationEligibility {
         this.checks = checks;
     }
 
-    /** A check is promised one call at a time, so a second caller shares the answer that it has waited for. */
+    /**
+     * Runs the checks. An {@link EligibilityCheck} is never called concurrently, so a caller that had to wait for
+     * another one reuses that caller's result.
+     */
     Eligibility check() throws Exception {
         long askedNanos = System.nanoTime();
         synchronized (this) {
             if (last == null || answeredNanos - askedNanos <= 0) {
                 try {
-                    last = ask();
+                    last = runChecks();
                 } catch (Exception e) {
                     last = null;
                     throw e;
@@ -36,12 +42,12 @@ final class ApplicationEligibility {
         }
     }
 
-    /** Returns the last answer. Does not block. */
+    /** Returns whether the last check found this instance eligible. Does not block. */
     boolean wasEligible() {
         return Eligibility.eligible().equals(last);
     }
 
-    private Eligibility ask() throws Exception {
+    private Eligibility runChecks() throws Exception {
         if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
             return Eligibility.notEligible("the application is not ready");
         }

@@ -12,8 +12,9 @@ import org.springframework.aop.framework.ReflectiveMethodInvocation;
 import org.springframework.transaction.interceptor.TransactionInterceptor;
 
 /**
- * The rest of a job's call through its proxies, with one more interceptor that sees each attempt. All other advice, such as that of {@code
- * @Retryable}, runs outside this interceptor, except that of {@code @Transactional}: it must join the transaction of the attempt.
+ * Runs the remaining advice of an exactly-once job, with one more interceptor that sees each attempt. Most advice, such
+ * as {@code @Retryable}, runs outside that interceptor, so that each retry gets a new transaction. Only
+ * {@code @Transactional} runs inside it, because it must join the attempt's transaction.
  */
 final class AttemptInvocation extends ReflectiveMethodInvocation {
     private AttemptInvocation(ProxyMethodInvocation call, Object target, List<Object> interceptors) {

@@ -20,8 +20,9 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 
 /**
- * Finds the {@link LeaderOnly} beans and the containers of {@code regente.listeners}, and keeps Spring from starting them. It does so in
- * the first phase of the start: registries have their containers by then, and have not started them.
+ * Finds the <em>components</em> that run only on the leader, and keeps Spring from starting them. These are the
+ * {@link LeaderOnly} beans and the listener containers named in {@code regente.listeners}. The search runs in the first
+ * lifecycle phase, when the listener registries have created their containers but not started them.
  */
 final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -32,7 +33,10 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     private volatile List<LeaderOnlyComponent> components = List.of();
     private volatile boolean hasSearched;
 
-    /** Spring's lifecycle processor without the {@link LeaderOnly} beans. Unlike a proxy, it works with final classes and methods. */
+    /**
+     * A lifecycle processor that skips the {@link LeaderOnly} beans. Unlike a proxy around each bean, it works with
+     * final classes and methods.
+     */
     static final class Processor extends DefaultLifecycleProcessor {
         private final ConfigurableListableBeanFactory beans;
 
@@ -68,7 +72,10 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                 .toList();
     }
 
-    /** A bean of a scope such as {@code refresh} has two names: the public one of its proxy, and that of the proxy's target. */
+    /**
+     * Returns the name under which the application knows a bean. A scoped bean has a second, internal name for the
+     * target of its proxy.
+     */
     static String publicName(String name) {
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
@@ -82,11 +89,11 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     public void start() {
         List<String> names = annotatedNames(beans);
         List<LeaderOnlyComponent> found =
-                new ArrayList<>(names.stream().map(this::bean).toList());
-        // a bean is complete only after those that it depends on
+                new ArrayList<>(names.stream().map(this::createComponent).toList());
+        // Spring lists a singleton after those that it depends on, which gives the start order within a phase.
         List<String> created = List.of(beans.getSingletonNames());
         found.sort(Comparator.comparingInt(each -> created.indexOf(each.name())));
-        for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : containers()) {
+        for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : findContainers()) {
             container.takeOver();
             context.addApplicationListener(container);
             found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of()));
@@ -100,8 +107,9 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     }
 
     /**
-     * Lets also the beans of their own phase start before the components, and stop after them. Spring starts whatever a bean depends on, so
-     * this is limited to what it would start without Regente: beans that start automatically, and those that a component uses.
+     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase.
+     * Spring starts every bean that another depends on, so this covers only beans that would start anyway: those that
+     * start automatically, and those that a component uses.
      */
     private void orderAfterOtherBeans(List<String> componentNames) {
         Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
@@ -112,26 +120,28 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                 .forEach(name -> beans.registerDependentBean(name, LeaderOnlyComponents.BEAN_NAME));
     }
 
-    private LeaderOnlyComponent bean(String name) {
+    private LeaderOnlyComponent createComponent(String name) {
         String target = targetName(name);
         if (!(beans.getBean(target) instanceof Lifecycle bean)
                 || !beans.isSingleton(name)
                 || beans.getBean(target) != bean) {
             throw new SettingException(
-                    "the bean '" + name + "' is @LeaderOnly, and is not a singleton with a lifecycle",
+                    "the bean '" + name + "' is @LeaderOnly, but is not a singleton with a lifecycle",
                     "implement SmartLifecycle, or put the annotation on its methods; for a message listener use"
                             + " regente.listeners");
         }
         if (!beans.findAnnotationOnBean(target, LeaderOnly.class).group().isEmpty()) {
             throw new SettingException(
-                    "the component '" + name + "' has a group, and only scheduled methods can",
-                    "remove it; for another leader, run the component in an application with another regente.cluster");
+                    "the component '" + name + "' has a group, but only scheduled methods can have one",
+                    "remove the group. To give the component a leader of its own, run it in an application"
+                            + " with another regente.cluster");
         }
         if (beans.findAnnotationOnBean(target, LeaderOnly.class).exactlyOnce()) {
-            throw ExactlyOnceRules.refusal(name, "it is a component", "put the attribute on a scheduled method");
+            throw ExactlyOnceRules.refusal(
+                    name, "it is a lifecycle bean, not a scheduled method", "put the attribute on a scheduled method");
         }
-        boolean isLeftAlone = beans.getBean("lifecycleProcessor") instanceof Processor;
-        if (!isLeftAlone && bean instanceof SmartLifecycle smart && smart.isAutoStartup()) {
+        boolean isSkippedBySpring = beans.getBean("lifecycleProcessor") instanceof Processor;
+        if (!isSkippedBySpring && bean instanceof SmartLifecycle smart && smart.isAutoStartup()) {
             throw new SettingException(
                     "this application's lifecycleProcessor would start the @LeaderOnly bean '" + name
                             + "' on every node",
@@ -143,7 +153,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     }
 
     /** Returns all containers of the listeners in {@code regente.listeners}. */
-    private Set<ListenerContainer> containers() {
+    private Set<ListenerContainer> findContainers() {
         Set<ListenerContainer> found = new LinkedHashSet<>();
         List<ListenerContainer> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
                 .flatMap(registry -> ListenerContainer.allIn(registry).stream())
@@ -154,7 +164,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
                     all.stream().filter(each -> each.id().equals(id)).toList();
             if (named.isEmpty()) {
                 throw new SettingException(
-                        "regente.listeners names '" + id + "', and the listener containers have the ids "
+                        "regente.listeners names '" + id + "', but the listener containers have the ids "
                                 + all.stream().map(ListenerContainer::id).toList(),
                         "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
                                 + "\", ...). A @KafkaListener also needs idIsGroup = false, or the id becomes its consumer"
@@ -167,8 +177,8 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     }
 
     /**
-     * Warns of a lazy component whose definition did not show its class. A refusal would do harm: Spring creates the bean again at the
-     * shutdown, and then stops no other bean if that fails.
+     * Warns of a lazy {@link LeaderOnly} bean that the search missed, because its definition did not reveal its class.
+     * Throwing would do harm: Spring creates the bean again at shutdown, and stops no other bean if that fails.
      */
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
@@ -187,7 +197,7 @@ final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
     @Override
     public void stop() {}
 
-    /** Stays true, so that a context that starts again has the same components. */
+    /** Stays true after a stop, so that a restarted context does not search again. */
     @Override
     public boolean isRunning() {
         return hasSearched;

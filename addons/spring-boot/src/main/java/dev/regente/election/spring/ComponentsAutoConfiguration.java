@@ -16,16 +16,22 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.env.Environment;
 
-/** Creates the beans that start and stop {@link LeaderOnly} beans and the listener containers of {@code regente.listeners}. */
+/**
+ * Creates the beans that start and stop {@link LeaderOnly} beans and the listener containers of
+ * {@code regente.listeners}.
+ */
 @AutoConfiguration(after = LeaderOnlyConfiguration.class, before = LifecycleAutoConfiguration.class)
 @ConditionalOnBean(LeaderOnlyJobs.class)
 public class ComponentsAutoConfiguration {
 
-    /** The condition is on a class because on a method Spring Boot before 3.4 also demands a bean of the return type. */
+    /**
+     * Applies only if there are {@link LeaderOnly} beans. The condition is on a class because, on a method, Spring Boot
+     * before 3.4 would also require a bean of the method's return type.
+     */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBean(annotation = LeaderOnly.class, search = SearchStrategy.CURRENT)
     static class WithAnnotatedBeans {
-        /** Replaces that of Spring Boot. */
+        /** Replaces Spring Boot's lifecycle processor with one that does not start the {@link LeaderOnly} beans. */
         @Bean
         @ConditionalOnMissingBean(name = "lifecycleProcessor", search = SearchStrategy.CURRENT)
         DefaultLifecycleProcessor lifecycleProcessor(ConfigurableListableBeanFactory beans, Environment environment) {

@@ -4,7 +4,10 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The slot for which a scheduled {@link LeaderOnly} method runs: the time when it was due, even if it runs late. */
+/**
+ * Gives a scheduled {@link LeaderOnly} method its <em>slot</em>: the time at which the current run was due, even if it
+ * runs late.
+ */
 public final class CurrentSlot {
     private static final ThreadLocal<Instant> SLOT = new ThreadLocal<>();
     private static final ThreadLocal<Instant> GIVEN = new ThreadLocal<>();
@@ -18,7 +21,10 @@ public final class CurrentSlot {
 
     private CurrentSlot() {}
 
-    /** Makes a call that sees this slot, for a test or to make up for a slot. No slot is taken or recorded. */
+    /**
+     * Makes a call during which {@link #get} returns this slot, for a test or to make up for a missed run. Nothing is
+     * recorded in the store.
+     */
     public static <X extends Exception> void runAs(Instant slot, Call<X> call) throws X {
         Instant outer = SLOT.get();
         Instant outerGiven = GIVEN.get();

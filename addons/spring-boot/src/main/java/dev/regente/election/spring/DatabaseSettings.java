@@ -17,55 +17,63 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.springframework.core.env.Environment;
 
-/** Applies the properties of the tables to the election, and to slots and guards, which exist without an election of the starter too. */
+/**
+ * Creates the lease store, the slot store and the fencing guards on the application's database, as properties such as
+ * {@code regente.schema} configure them. Slots and guards also work when the starter does not create the election.
+ */
 record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
-    /** Where an application names the schema of its own tables, and so of those that its migrations create for Regente. */
+    /** The properties that name the application's schema. Its migrations may have created Regente's tables there. */
     private static final List<String> APPLICATION_SCHEMAS =
             List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
 
     private static final String HIBERNATE_SCHEMA = "spring.jpa.properties.hibernate.default_schema";
-    /** Names the rows with which own connections are checked. */
-    private static final String CHECK = "regente-connection-check";
+    /** The key of the rows that are written to check dedicated connections. */
+    private static final String CHECK_KEY = "regente-connection-check";
 
     DatabaseSettings(Environment environment, ApplicationDatabase database) {
         this(new NodeSettings(environment), database);
     }
 
-    /** Returns the lease store. The application's election and those of its job groups use one connection each, and one more beside a silent one. */
-    JdbcRegister register(ElectionProperties properties) {
-        OwnConnections connections = database.connections("elections", 3, (own, random) -> {
-            LeaseStore.Session session = register(own.dataSource(), properties).open(CHECK);
+    /**
+     * Returns the lease store. It has three connections: one for the application's election, one for job groups, and a
+     * spare for when one of them hangs.
+     */
+    JdbcRegister leaseStore(ElectionProperties properties) {
+        DedicatedConnections connections = database.connections("elections", 3, (dedicated, random) -> {
+            LeaseStore.Session session =
+                    leaseStore(dedicated.dataSource(), properties).open(CHECK_KEY);
             Candidate row = new Candidate((int) (random % Integer.MAX_VALUE) + 1, random, null, 0, "-", "-");
             Candidate renewed = new Candidate(row.number(), random, null, 1, "-", "-");
             try {
-                return session.join(row) && own.onOwn(() -> session.renew(renewed));
+                return session.join(row) && dedicated.callOnDedicated(() -> session.renew(renewed));
             } finally {
                 session.leave(row);
                 session.leave(renewed);
             }
         });
-        return register(connections.dataSource(), properties);
+        return leaseStore(connections.dataSource(), properties);
     }
 
-    private JdbcRegister register(DataSource connections, ElectionProperties properties) {
-        JdbcRegister register = JdbcRegister.of(connections);
-        register = schema().map(register::inSchema).orElse(register);
+    private JdbcRegister leaseStore(DataSource connections, ElectionProperties properties) {
+        JdbcRegister leaseStore = JdbcRegister.of(connections);
+        leaseStore = schema().map(leaseStore::inSchema).orElse(leaseStore);
         for (String schema : applicationSchemas()) {
-            register = register.orInSchema(schema);
+            leaseStore = leaseStore.orInSchema(schema);
         }
-        register = createsTables() ? register : register.neverCreateTables();
-        register = properties.openPort() ? register : register.withoutPort();
+        leaseStore = createsTables() ? leaseStore : leaseStore.neverCreateTables();
+        leaseStore = properties.openPort() ? leaseStore : leaseStore.withoutPort();
         String address = properties.reachableAt();
-        return address == null || address.isBlank() ? register : register.reachableAt(address);
+        return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
     }
 
     /** Returns the store of slots, whose statements belong to no transaction of the application. */
     JdbcSlots slots() {
-        OwnConnections connections = database.connections("jobs", 3, (own, random) -> {
-            JdbcSlots slots = slots(own.dataSource());
+        DedicatedConnections connections = database.connections("jobs", 3, (dedicated, random) -> {
+            JdbcSlots slots = slots(dedicated.dataSource());
             Slot row = new Slot(Instant.EPOCH, random, false);
-            return slots.replace(CHECK, slots.read(CHECK).orElse(null), row)
-                    && own.onOwn(() -> slots.replace(CHECK, row, new Slot(Instant.EPOCH, random, true)));
+            return slots.replace(CHECK_KEY, slots.read(CHECK_KEY).orElse(null), row)
+                    && dedicated.callOnDedicated(
+                            () -> slots.replace(CHECK_KEY, row, new Slot(Instant.EPOCH, random, true)));
         });
         return slots(connections.dataSource());
     }
@@ -85,15 +93,18 @@ record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
         return createsTables() ? guard : guard.neverCreateTables();
     }
 
-    /** Returns the connection for seals, whose callers already hold one of the pool. */
-    OwnConnections sealConnections() {
-        return database.connections("fences", 1, (own, random) -> {
-            JdbcGuard guard = guard(CHECK);
-            guard.prepare(own.dataSource());
+    /**
+     * Returns the connection on which a new token is first stored (<em>sealed</em>). The caller is in a transaction,
+     * and so already holds a connection of the application's pool.
+     */
+    DedicatedConnections sealConnections() {
+        return database.connections("fences", 1, (dedicated, random) -> {
+            JdbcGuard guard = guard(CHECK_KEY);
+            guard.prepare(dedicated.dataSource());
             // a token can only grow
-            long token = highest(guard, own.dataSource()) + 1 + random % Integer.MAX_VALUE;
-            guard.seal(own.dataSource(), token, fenceTimeout());
-            return own.onOwn(() -> highest(guard, own.dataSource()) == token);
+            long token = highest(guard, dedicated.dataSource()) + 1 + random % Integer.MAX_VALUE;
+            guard.seal(dedicated.dataSource(), token, fenceTimeout());
+            return dedicated.callOnDedicated(() -> highest(guard, dedicated.dataSource()) == token);
         });
     }
 
@@ -115,7 +126,10 @@ record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
         return settings.read("regente.create-tables", Boolean.class).orElse(true);
     }
 
-    /** Of a list only the first counts: Flyway migrates that one. */
+    /**
+     * Returns the schemas that the application names. Of a list only the first counts, because Flyway migrates that
+     * one.
+     */
     private List<String> applicationSchemas() {
         Stream<String> migrated = APPLICATION_SCHEMAS.stream()
                 .flatMap(property -> settings.list(property).stream().limit(1));

@@ -27,7 +27,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
-/** Creates the election of {@code regente.peers} or {@code regente.database}, unless the application has its own, such as a fake in tests. */
+/**
+ * Creates the election that {@code regente.peers}, {@code regente.database} or {@code regente.kubernetes} configures,
+ * unless the application has an election bean of its own, such as a fake in tests.
+ */
 @AutoConfiguration
 @Conditional(ElectionAutoConfiguration.Configured.class)
 @ConditionalOnMissingBean(LeaderElection.class)
@@ -42,10 +45,10 @@ public class ElectionAutoConfiguration {
     static final class Configured extends SpringBootCondition {
         @Override
         public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            boolean asks = new NodeSettings(context.getEnvironment()).hasElection();
+            boolean isConfigured = new NodeSettings(context.getEnvironment()).hasElection();
             return new ConditionOutcome(
-                    asks,
-                    asks
+                    isConfigured,
+                    isConfigured
                             ? "an election is configured"
                             : "none of regente.peers, regente.database and regente.kubernetes is set");
         }
@@ -71,10 +74,10 @@ public class ElectionAutoConfiguration {
                         components.wake();
                     }
                     try {
-                        events.elected(lead);
+                        events.publishElected(lead);
                     } catch (Throwable e) {
                         if (stepsDown && work != null) {
-                            work.mainGroup().endWith(lead);
+                            work.mainGroup().drainBeforeStepDown(lead);
                         }
                         throw e;
                     }
@@ -84,11 +87,11 @@ public class ElectionAutoConfiguration {
                         components.wake();
                     }
                     if (work != null) {
-                        work.leadEnded(reason);
+                        work.warnOfRunningJobs(reason);
                     }
-                    events.revoked(lead, reason);
+                    events.publishRevoked(lead, reason);
                 })
-                .onLeaderChanged(events::leaderChanged);
+                .onLeaderChanged(events::publishLeaderChanged);
         if (stepsDown) {
             builder.stepDownWhenOnElectedFails().eligibleWhen(() -> {
                 Eligibility own = components == null ? Eligibility.eligible() : components.eligibility();
@@ -98,7 +101,7 @@ public class ElectionAutoConfiguration {
         LeaseStore store = null;
         if (properties.database()) {
             database.require("regente.database=true");
-            store = new DatabaseSettings(environment, database).register(properties);
+            store = new DatabaseSettings(environment, database).leaseStore(properties);
             builder.register(store);
         }
         metrics.forEach(builder::metrics);
@@ -106,17 +109,19 @@ public class ElectionAutoConfiguration {
         Election election = builder.build();
         if (!new NodeSettings(environment).peers().isBlank()
                 && election.config().data().isEmpty()) {
-            LOG.warn("regente.peers is set without regente.data, so this node forgets its votes when it stops: fencing"
-                    + " tokens can repeat, and at level leased one of several voters waits for one lease after each start."
-                    + " Set regente.data to a directory that outlives the process");
+            LOG.warn("regente.peers is set without regente.data, so this node forgets its votes when it stops."
+                    + " Fencing tokens can then repeat, and with safety=leased and several voters, a node"
+                    + " cannot vote for one lease after each start. Set regente.data to a directory that"
+                    + " outlives the process");
         }
-        List<String> lost =
+        List<String> ignored =
                 STORE_PROPERTIES.stream().filter(environment::containsProperty).toList();
-        if (store != null && !store.equals(election.config().leaseStore()) && !lost.isEmpty()) {
+        if (store != null && !store.equals(election.config().leaseStore()) && !ignored.isEmpty()) {
             LOG.warn(
-                    "an ElectionCustomizer replaces the lease store, so the election ignores {}. Set the same on that store, or"
-                            + " remove the customizer: the starter gives the election connections of its own",
-                    lost);
+                    "an ElectionCustomizer replaces the lease store, so the election ignores {}. Configure"
+                            + " these on your own store, or remove the customizer: the starter already gives the"
+                            + " election dedicated connections",
+                    ignored);
         }
         return election;
     }

@@ -2,7 +2,10 @@ package dev.regente.election.spring;
 
 import dev.regente.election.ElectionBuilder;
 
-/** A bean that sets what the properties {@code regente.*} cannot: roles, certificates, attached kernels. */
+/**
+ * Customizes the election with settings that have no {@code regente.*} property, such as roles, certificates and
+ * attached kernels. Declare it as a bean.
+ */
 @FunctionalInterface
 public interface ElectionCustomizer {
     /** Called once, before the election is built. */

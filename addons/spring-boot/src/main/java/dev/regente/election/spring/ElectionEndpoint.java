@@ -25,7 +25,10 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.lang.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
-/** The actuator's endpoint {@code election}: the state of the election and of the jobs, a leadership transfer, and a run at once. */
+/**
+ * The actuator endpoint {@code election}. It shows the state of the election and of the jobs, transfers leadership, and
+ * runs a job on demand.
+ */
 @Endpoint(id = "election")
 public final class ElectionEndpoint {
     private static final long HAND_OFF_SECONDS = 10;
@@ -56,12 +59,12 @@ public final class ElectionEndpoint {
         }
         Map<String, Object> all = new LinkedHashMap<>();
         Map<String, Map<String, String>> lastSlots =
-                within(STORE_TIMEOUT, this::lastSlots).orElse(null);
+                callWithTimeout(STORE_TIMEOUT, this::lastSlots).orElse(null);
         for (LeaderOnlyMethod method : jobs.jobs()) {
             Map<String, Object> job = new LinkedHashMap<>();
             job.putAll(
                     lastSlots == null
-                            ? Map.of("lastSlotUnknown", "the store of the slots does not answer")
+                            ? Map.of("lastSlotUnknown", "the store of scheduled runs does not answer")
                             : lastSlots.getOrDefault(method.name(), Map.of()));
             method.job().nextSlot().ifPresent(slot -> job.put("nextSlot", slot.toString()));
             method.job().whyNotRunning().ifPresent(why -> job.put("whyNotRunning", why));
@@ -99,10 +102,12 @@ public final class ElectionEndpoint {
         return all;
     }
 
-    /** Asks on another thread, and returns nothing if the answer takes too long: a database may be away for minutes. */
-    static <T> Optional<T> within(Duration timeout, Supplier<T> question) {
+    /**
+     * Calls the supplier on another thread, and returns empty if it takes too long. A database may be down for minutes.
+     */
+    static <T> Optional<T> callWithTimeout(Duration timeout, Supplier<T> supplier) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        Thread thread = new Thread(() -> answer.complete(question.get()), "regente-last-slots");
+        Thread thread = new Thread(() -> answer.complete(supplier.get()), "regente-last-slots");
         thread.setDaemon(true);
         thread.start();
         return Optional.ofNullable(answer.completeOnTimeout(null, timeout.toMillis(), TimeUnit.MILLISECONDS)
@@ -110,15 +115,16 @@ public final class ElectionEndpoint {
     }
 
     /**
-     * Gives the lead to another node. Waits first until {@link LeaderOnly} components and methods have ended, for at most {@code
-     * regente.stop-timeout}; if one still runs then, this node keeps the leadership.
+     * Transfers leadership to another node. First waits until {@link LeaderOnly} components and methods have ended, for
+     * at most {@code regente.stop-timeout}; if one still runs then, this node stays the leader.
      *
-     * @param target its number; without it, the best follower
+     * @param target the number of the next leader; if absent, the best follower
      */
     @WriteOperation
     public Map<String, Object> handOff(@Nullable Integer target) throws InterruptedException {
         if (!(elections.getIfUnique() instanceof Election election)) {
-            return refusal("this application has no election of the starter");
+            return refusal("leadership cannot be transferred, because this application has no election or only a"
+                    + " fake one");
         }
         try {
             HandOffResult result = jobs.mainGroup()
@@ -128,11 +134,14 @@ public final class ElectionEndpoint {
                     ? Map.of("done", true, "leader", result.target().number())
                     : refusal(result.reason());
         } catch (ExecutionException | TimeoutException e) {
-            return refusal("no answer within " + HAND_OFF_SECONDS + " s");
+            return refusal("the election did not confirm the transfer within " + HAND_OFF_SECONDS + " s");
         }
     }
 
-    /** Runs a job at once, outside its slots, if this node leads it and does not run it already. Does not wait for its end if the application schedules tasks. */
+    /**
+     * Runs a job now, outside its schedule, if this node leads the job and is not running it already. If the
+     * application has a scheduler, returns without waiting for the run.
+     */
     @WriteOperation
     @SuppressWarnings("FutureReturnValueIgnored") // a failure is in the log of the scheduler
     public Map<String, Object> run(@Selector String job) {
@@ -141,27 +150,29 @@ public final class ElectionEndpoint {
                 .findFirst()
                 .orElse(null);
         if (method == null) {
-            return refusal("there is no job '" + job + "', only "
+            return refusal("there is no job '" + job + "'; the jobs are "
                     + jobs.jobs().stream().map(LeaderOnlyMethod::name).toList());
         }
         if (method.annotation().exactlyOnce()) {
-            return refusal(job + " commits exactly once for each slot, and a run from here has no slot");
+            return refusal(job + " is an exactly-once job, and cannot be run outside its schedule");
         }
         if (!method.group().leads()) {
             return refusal(
                     method.group() != jobs.mainGroup()
-                            ? "ask the instance that leads the group of " + job
+                            ? "this instance is not the job's leader: ask the instance that leads the group of " + job
                             : elections
                                     .getObject()
                                     .leadership()
                                     .leader()
-                                    .map(leader -> "ask node " + leader.number() + ", which leads")
+                                    .map(leader -> "this node is not the leader: ask node " + leader.number())
                                     .orElse("no leader is known"));
         }
         TaskScheduler scheduler = jobs.scheduler();
         boolean begins =
                 method.runNow(scheduler == null ? Runnable::run : work -> scheduler.schedule(work, Instant.now()));
-        return begins ? Map.of("done", true) : refusal(job + " runs on this node already: wait until it has ended");
+        return begins
+                ? Map.of("done", true)
+                : refusal(job + " is already running on this node: wait until it has ended");
     }
 
     private static Map<String, Object> refusal(String reason) {

@@ -29,7 +29,10 @@ public class ElectionEndpointAutoConfiguration {
         return new ElectionEndpoint(elections, jobs);
     }
 
-    /** Asks the actuator which operations it serves, because the properties for that differ between versions of Spring Boot. */
+    /**
+     * Warns if the endpoint's write operations are exposed over HTTP. It asks the actuator, because the properties that
+     * control access differ between versions of Spring Boot.
+     */
     @Bean
     SmartInitializingSingleton regenteEndpointWarning(
             ObjectProvider<WebEndpointsSupplier> web, ApplicationContext context) {

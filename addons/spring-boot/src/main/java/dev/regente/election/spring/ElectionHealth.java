@@ -12,14 +12,17 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 
 /**
- * The answers of the health indicators, for both versions of Spring Boot. The indicators exist without an election too, and with a fake
- * one in tests: a health group may name them, and refuses names that do not exist.
+ * The result of a health indicator, in a form that does not depend on the version of Spring Boot. The indicators exist
+ * even without an election, or with a fake one, because a health group that names a missing indicator fails startup.
  *
  * @param trouble why the indicator is down; empty if it is up
  */
 record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
 
-    /** Whether this node takes part in the election, and in those of its job groups, which all have one node. */
+    /**
+     * Returns the liveness: whether this node takes part in the application's election and in those of its job groups.
+     * All groups share one election node, so checking one of them suffices.
+     */
     static ElectionHealth live(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         LeaderElection election = elections.getIfUnique();
         Optional<String> trouble = election instanceof Election real ? Health.whyNotLive(real) : Optional.empty();
@@ -29,7 +32,7 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
                 .map(why -> "job groups: " + why)));
     }
 
-    /** Whether this node knows a leader and has its vote. */
+    /** Returns the readiness: whether this node knows a leader and is able to vote. */
     static ElectionHealth ready(ObjectProvider<LeaderElection> elections) {
         LeaderElection election = elections.getIfUnique();
         if (election instanceof Election real) {
@@ -39,13 +42,16 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         return of(election, known ? Optional.empty() : Optional.of("no leader is known"));
     }
 
-    /** Returns this answer, or one that is down because a component does not stop. */
-    ElectionHealth andComponentsStop(@Nullable LeaderOnlyComponents components) {
+    /** Returns this result, or DOWN if a component does not stop. */
+    ElectionHealth withStuckComponents(@Nullable LeaderOnlyComponents components) {
         return components == null ? this : new ElectionHealth(trouble.or(components::whyStuck), details);
     }
 
-    /** Returns this answer, or one that is down because a component has failed. One that has merely ended is only a detail. */
-    ElectionHealth andComponentsRun(@Nullable LeaderOnlyComponents components) {
+    /**
+     * Returns this result, or DOWN if a component has failed. A component that ended without an error appears only in
+     * the details.
+     */
+    ElectionHealth withFailedComponents(@Nullable LeaderOnlyComponents components) {
         if (components == null) {
             return this;
         }
@@ -57,8 +63,8 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
         return new ElectionHealth(trouble.or(components::whyNotRunning), all);
     }
 
-    /** Returns this answer, or one that is down because fenced transactions wait for a lock. */
-    ElectionHealth andFencesPass(@Nullable FenceWaits waits) {
+    /** Returns this result, or DOWN if fenced transactions are waiting for a lock. */
+    ElectionHealth withBlockedFences(@Nullable FenceWaits waits) {
         return waits == null ? this : new ElectionHealth(trouble.or(waits::whyBlocked), details);
     }
 
@@ -70,8 +76,9 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
     }
 
     /**
-     * Whether this node, if it leads, can run all jobs. Overdue slots are only a detail: a new instance with a new job must become ready,
-     * or the old leader without that job would never be replaced.
+     * Returns the health of the jobs, which is DOWN if this instance cannot run a job that it leads. Overdue runs
+     * appear only in the details: an instance with a new job must become ready, or the old leader, which lacks that
+     * job, would never be replaced.
      */
     static ElectionHealth jobs(LeaderOnlyJobs jobs) {
         Map<String, Object> details = new LinkedHashMap<>();
@@ -84,7 +91,7 @@ record ElectionHealth(Optional<String> trouble, Map<String, Object> details) {
             }
         }
         Optional<String> trouble =
-                details.isEmpty() ? Optional.empty() : Optional.of("jobs do not run: " + details.keySet());
+                details.isEmpty() ? Optional.empty() : Optional.of("these jobs cannot run: " + details.keySet());
         Map<String, String> groups = new LinkedHashMap<>();
         jobs.groupElections()
                 .forEach((name, election) -> groups.put(

@@ -6,8 +6,9 @@ import dev.regente.election.LeaderElection;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts the node with the application, and stops it last: the leadership is transferred when requests and {@link LeaderOnlyJobs}, which may
- * use its token, have ended. A context that is stopped may start again; its end closes the election for good.
+ * Starts the election with the application, and stops it late in the shutdown. Leadership is thus transferred only
+ * after requests and jobs, which may use its token, have ended. A stopped context may start again; closing the context
+ * closes the election permanently.
  */
 final class ElectionLifecycle implements SmartLifecycle {
     /** Starts before the web server, whose phases begin 2048 below the default, and stops after it. */
@@ -31,7 +32,7 @@ final class ElectionLifecycle implements SmartLifecycle {
             }
             running = true;
         } catch (ElectionStartException e) {
-            throw new IllegalStateException("the election does not start: " + e.getMessage(), e);
+            throw new IllegalStateException("the election could not start: " + e.getMessage(), e);
         }
     }
 
@@ -40,7 +41,7 @@ final class ElectionLifecycle implements SmartLifecycle {
         running = false;
         if (election instanceof Election real) {
             real.stop();
-            events.stopped();
+            events.onElectionStopped();
         }
     }
 

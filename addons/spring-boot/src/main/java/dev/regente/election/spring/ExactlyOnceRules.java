@@ -8,25 +8,33 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 
-/** Refuses {@link LeaderOnly#exactlyOnce} where its promise cannot hold. Uses no class of Spring's transactions, which may be missing. */
+/**
+ * Creates {@link LeaderOnly#exactlyOnce} jobs, and fails startup where the guarantee cannot be given. This class uses
+ * none of Spring's transaction classes, because they may be missing.
+ */
 final class ExactlyOnceRules {
     private ExactlyOnceRules() {}
 
     static SettingException refusal(String job, String why, String remedy) {
-        return new SettingException("@LeaderOnly(exactlyOnce = true) cannot hold for " + job + ": " + why, remedy);
+        return new SettingException(
+                "@LeaderOnly(exactlyOnce = true) cannot be guaranteed for " + job + ": " + why, remedy);
     }
 
     static SettingException noSlots(String job) {
         return refusal(
-                job, "it has runs without slots", "give it only cron or fixedRate schedules, with one initialDelay");
+                job,
+                "it does not run only at fixed times",
+                "give it only cron or fixedRate schedules, with one initialDelay");
     }
 
-    static ScheduledJob job(LeaderOnlyMethod method, Schedule schedule, @Nullable SlotStore store, BeanFactory beans) {
+    static ScheduledJob createJob(
+            LeaderOnlyMethod method, Schedule schedule, @Nullable SlotStore store, BeanFactory beans) {
         String name = method.name();
         if (!(store instanceof JdbcSlots slots)) {
             throw refusal(
                     name,
-                    "its slots are not stored in a database, and so cannot be committed with its writes",
+                    "its runs are not recorded in a database, so they cannot be committed together with its"
+                            + " writes",
                     "give the application a DataSource and remove regente.slots; with Kubernetes or a SlotStore of your own,"
                             + " declare the bean SlotStore.inDatabase(dataSource)");
         } else if (method.isAsync()) {

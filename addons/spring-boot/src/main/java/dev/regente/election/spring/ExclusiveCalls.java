@@ -7,18 +7,22 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.function.BooleanSupplier;
 
-/** Keeps the scheduler's calls of a method without slots, such as one with {@code fixedDelay}, from running beside an old leader's. */
+/**
+ * Keeps a scheduled method without fixed times, such as one with {@code fixedDelay}, from running while a former leader
+ * still runs it. Each call of the scheduler takes a {@link JobLock} first.
+ */
 final class ExclusiveCalls {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** The class of SQL states for a missing table or a missing right. */
+    /** The SQL states for a missing table or a missing privilege begin with this. */
     private static final String NO_ACCESS = "42";
 
     private final String name;
     private final JobLock lock;
     private final SlotStore store;
     /**
-     * Whether the store has ever answered this process. Until it has, a missing table or right lets a call run without the lock: such
-     * methods needed no table before release 0.4, and must go on where the application cannot have one. Each call tries the lock again.
+     * Whether the store has ever answered this process. Until it has, a missing table or privilege lets a call run
+     * without the lock, with a warning. Such methods needed no table before release 0.4, and must keep working where
+     * the application cannot have one. Each call tries the lock again.
      */
     private volatile boolean hasTable;
 
@@ -26,7 +30,7 @@ final class ExclusiveCalls {
     private volatile boolean hasWarned;
 
     private volatile boolean isWaiting;
-    private volatile boolean isLateRun;
+    private volatile boolean isRetryRunning;
 
     ExclusiveCalls(String name, JobLock lock, SlotStore store) {
         this.store = store;
@@ -34,12 +38,15 @@ final class ExclusiveCalls {
         this.lock = lock;
     }
 
-    /** Whether the last call found another run in progress, and is to be made again. */
+    /** Returns whether the last call found another run in progress, and must be retried. */
     boolean isWaiting() {
         return isWaiting;
     }
 
-    /** Lets a follower learn that the table exists, so that an error just after its election cannot look like a missing table. */
+    /**
+     * Checks once whether the table exists. Followers do this, so that an error just after their election is not
+     * mistaken for a missing table.
+     */
     void lookForTableOnce() {
         if (!hasLookedForTable) {
             hasLookedForTable = true;
@@ -47,31 +54,34 @@ final class ExclusiveCalls {
                 store.read("regente-table-check");
                 hasTable = true;
             } catch (IOException | SQLException e) {
-                // the first call on the leader reports it
+                // The first call on the leader reports the error.
             }
         }
     }
 
-    /** Makes the call unless another is in progress, or the condition is false. Does not wait: the scheduler's thread has other tasks. */
+    /**
+     * Makes the call unless another run is in progress or the condition is false. Does not wait for the lock, because
+     * the scheduler's thread has other tasks.
+     */
     void run(BooleanSupplier mayRun, Runnable call) {
-        boolean isLate = isWaiting;
+        boolean isRetry = isWaiting;
         isWaiting = false;
         Runnable checked = () -> {
             hasTable = true;
-            isLateRun = isLate;
+            isRetryRunning = isRetry;
             try {
                 if (mayRun.getAsBoolean()) {
                     call.run();
                 }
             } finally {
-                isLateRun = false;
+                isRetryRunning = false;
             }
         };
         try {
             if (mayRun.getAsBoolean() && !lock.tryRun(checked)) {
                 hasTable = true;
-                // a late run stands in for the calls that the scheduler makes meanwhile, or the delay would be lost
-                isWaiting = !isLateRun;
+                // A call that arrives during a retry is dropped. Retrying it too would leave no delay between the runs.
+                isWaiting = !isRetryRunning;
             }
         } catch (IOException | SQLException e) {
             if (!hasTable
@@ -86,7 +96,11 @@ final class ExclusiveCalls {
                 hasWarned = true;
                 call.run();
             } else {
-                LOG.warn("{} does not run now, as it is unknown whether another node runs it: {}", name, e.toString());
+                LOG.warn(
+                        "{} is skipped this time, because its lock cannot be read and another node may be running"
+                                + " it: {}",
+                        name,
+                        e.toString());
             }
         }
     }

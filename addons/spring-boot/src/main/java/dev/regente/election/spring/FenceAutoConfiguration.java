@@ -11,7 +11,10 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.PlatformTransactionManager;
 
-/** Creates the {@link TransactionFence} when a bean asks for it: other applications need neither its table nor its connection. */
+/**
+ * Creates the {@link TransactionFence} lazily, so that applications that do not use it need neither its table nor its
+ * connection.
+ */
 @AutoConfiguration
 @ConditionalOnClass(name = "org.springframework.jdbc.core.JdbcTemplate")
 @Import({ApplicationDatabase.class, FenceWaits.class})

@@ -8,37 +8,40 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** The resources for whose row the {@link TransactionFence} waits, or has waited in vain within the last minute. Thread-safe. */
+/**
+ * Tracks, for the health indicator, the resources whose row lock the {@link TransactionFence} is waiting for. A long
+ * wait that failed stays listed for a minute. Thread-safe.
+ */
 final class FenceWaits {
-    private static final long LONG_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final Map<String, Long> since = new ConcurrentHashMap<>();
+    private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
 
-    /** Does work that locks the row of a resource. */
-    <T> T during(String resource, Supplier<T> work) {
+    /** Runs work that locks the row of a resource, and lists the resource as waiting meanwhile. */
+    <T> T track(String resource, Supplier<T> work) {
         long began = System.nanoTime();
-        long first = since.computeIfAbsent(resource, any -> began);
+        long first = waitingSince.computeIfAbsent(resource, any -> began);
         try {
             T result = work.get();
-            since.remove(resource);
+            waitingSince.remove(resource);
             return result;
         } catch (RuntimeException e) {
-            int minutes = System.nanoTime() - began < LONG_NANOS ? 0 : 1;
+            int minutes = System.nanoTime() - began < LONG_WAIT_NANOS ? 0 : 1;
             CompletableFuture.delayedExecutor(minutes, TimeUnit.MINUTES, Runnable::run)
-                    .execute(() -> since.remove(resource, first));
+                    .execute(() -> waitingSince.remove(resource, first));
             throw e;
         }
     }
 
     Optional<String> whyBlocked() {
         long now = System.nanoTime();
-        List<String> names = since.entrySet().stream()
-                .filter(it -> now - it.getValue() > LONG_NANOS)
+        List<String> names = waitingSince.entrySet().stream()
+                .filter(it -> now - it.getValue() > LONG_WAIT_NANOS)
                 .map(Map.Entry::getKey)
                 .toList();
         return names.isEmpty()
                 ? Optional.empty()
-                : Optional.of("fenced transactions wait for the rows of " + names
-                        + " in regente_fencing: is an earlier leader paused in a transaction?");
+                : Optional.of("fenced transactions are waiting for the row locks of " + names
+                        + " in regente_fencing: check whether an earlier leader is paused in a transaction");
     }
 }

@@ -15,8 +15,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.transaction.support.TransactionSynchronizationUtils;
 
 /**
- * One call of the {@link TransactionFence} in one transaction. The token is checked when the transaction begins to commit, or at once if it
- * has begun to already. After a refusal nothing of the transaction is committed, whatever the application catches. Used by one thread.
+ * Checks the fencing token for one call of the {@link TransactionFence} in one transaction. The check runs when the
+ * transaction begins to commit, or at once if the commit is already under way. After a refusal nothing of the
+ * transaction is committed, even if the application catches the exception. Used by one thread.
  */
 final class FencedTransaction implements TransactionSynchronization {
     private final ConnectionHolder holder;
@@ -25,8 +26,8 @@ final class FencedTransaction implements TransactionSynchronization {
     /** The method in which the commit is running, such as {@code beforeCommit}; null if the commit has not begun. */
     private final @Nullable String commitStep = findCommitStep();
 
-    private Check check = isLate -> () -> {};
-    /** Null until the token has passed its check. */
+    private Check check = isDuringCommit -> () -> {};
+    /** Restores the connection's idle timeout. Null until the token has passed its check. */
     private @Nullable Runnable endIdleLimit;
 
     private @Nullable RuntimeException refusal;
@@ -34,8 +35,12 @@ final class FencedTransaction implements TransactionSynchronization {
     /** Checks the token and locks the guard's row. */
     @FunctionalInterface
     interface Check {
-        /** Returns what must run after the end of the transaction. */
-        Runnable run(boolean isLate);
+        /**
+         * Returns the action that restores the connection after the transaction.
+         *
+         * @param isDuringCommit whether the fence was called when the commit was already under way
+         */
+        Runnable run(boolean isDuringCommit);
     }
 
     private FencedTransaction(ConnectionHolder holder, BooleanSupplier markRollbackOnly) {
@@ -47,7 +52,8 @@ final class FencedTransaction implements TransactionSynchronization {
     /**
      * Registers a new instance with the current transaction, which has this connection.
      *
-     * @param markRollbackOnly marks the transaction through its manager; false if that is unknown
+     * @param markRollbackOnly marks the transaction as rollback-only through its manager, and returns false if no
+     *     manager was found
      */
     static FencedTransaction register(ConnectionHolder holder, BooleanSupplier markRollbackOnly) {
         FencedTransaction transaction = new FencedTransaction(holder, markRollbackOnly);
@@ -55,7 +61,7 @@ final class FencedTransaction implements TransactionSynchronization {
         return transaction;
     }
 
-    /** Seals, and arranges the check. */
+    /** Stores the token so that older leaders are shut out, and arranges for it to be checked again at the commit. */
     void fence(Runnable seal, Check atCommit) {
         check = atCommit;
         try {
@@ -72,19 +78,22 @@ final class FencedTransaction implements TransactionSynchronization {
         }
     }
 
-    /** Lets the commit fail. */
+    /** Makes sure that the transaction does not commit. */
     void refuse(RuntimeException reason) {
         refusal = reason;
         boolean isUndoneByCallback = commitStep == null
                 || commitStep.equals("afterCommit")
                 || (commitStep.equals("beforeCommit") && markRollbackOnly.getAsBoolean());
         if (!isUndoneByCallback) {
-            close();
+            rollBackAndClose();
         }
     }
 
-    /** The last resort, because the caller then gets an error about the connection: a closed one neither writes nor commits. */
-    private void close() {
+    /**
+     * Rolls back and closes the connection, which then can neither write nor commit. This is the last resort, because
+     * the caller gets an error about the connection instead of the refusal.
+     */
+    private void rollBackAndClose() {
         rollBack();
         try {
             connection.close();
@@ -93,7 +102,10 @@ final class FencedTransaction implements TransactionSynchronization {
         }
     }
 
-    /** Spring's JDBC manager commits even a transaction that was marked during the commit, so nothing may be left in it. */
+    /**
+     * Rolls back after a refusal during the commit. Spring's JDBC manager ignores a rollback-only mark at that stage,
+     * so the transaction must be empty. If later callbacks could still write, the connection is closed too.
+     */
     @Override
     public void beforeCompletion() {
         if (refusal != null && commitStep != null) {
@@ -101,7 +113,7 @@ final class FencedTransaction implements TransactionSynchronization {
             if (callbacks.get(callbacks.size() - 1) instanceof FencedTransaction) {
                 rollBack();
             } else {
-                close();
+                rollBackAndClose();
             }
         }
     }
@@ -119,8 +131,7 @@ final class FencedTransaction implements TransactionSynchronization {
     @Override
     public void afterCompletion(int status) {
         // Spring rolls back only a transaction that it has begun. A method that is called after a commit merely joins
-        // the
-        // connection, and what it has written would be committed when auto-commit is restored.
+        // the connection, and its writes would be committed when auto-commit is restored.
         if (endIdleLimit == null) {
             rollBack();
         } else {
@@ -140,9 +151,14 @@ final class FencedTransaction implements TransactionSynchronization {
     }
 
     /**
-     * Returns the method in which the current transaction's commit is running, or null. Once the commit has begun, Spring does not call
-     * {@link #beforeCommit} of a new callback. It has no query for this in all supported versions, but application code runs below a
-     * transaction manager only as a callback.
+     * Returns the name of the callback in which the current transaction's commit is running, or null if the commit has
+     * not begun. Once it has, Spring does not call {@link #beforeCommit} of a newly registered callback, so the token
+     * would never be checked.
+     *
+     * <p>This walks the stack, because nothing else is as safe. Spring has no query for the stage of a commit. Its
+     * {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code beforeCommit}
+     * callbacks. A callback of our own would have to be registered in advance, in every transaction of every manager.
+     * The stack is reliable, because application code runs below a transaction manager only as a callback.
      */
     private static @Nullable String findCommitStep() {
         List<TransactionSynchronization> registered = TransactionSynchronizationManager.getSynchronizations();
@@ -169,7 +185,10 @@ final class FencedTransaction implements TransactionSynchronization {
         return frame.getDeclaringClass() == AbstractPlatformTransactionManager.class;
     }
 
-    /** Whether a running callback has begun another transaction, as with {@code REQUIRES_NEW}: that has a list of callbacks of its own. */
+    /**
+     * Returns whether a running callback has begun another transaction, as with {@code REQUIRES_NEW}. That transaction
+     * has its own list of callbacks, and its commit has not begun.
+     */
     private static boolean isInNewTransaction(
             StackWalker.StackFrame caller,
             StackWalker.StackFrame callback,

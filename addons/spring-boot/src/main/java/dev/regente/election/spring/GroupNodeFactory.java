@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Builds the node for the elections of job groups. It is a cluster of its own, because a node of one election cannot take part in named
- * ones, and it opens no port: groups need no change of a firewall, and work beside instances that know nothing of them.
+ * Builds the node that takes part in the elections of job groups. These elections form a separate cluster, because the
+ * application's node supports only a single election. The node opens no port, so groups need no firewall change, and
+ * work beside instances that have no groups.
  */
 record GroupNodeFactory(
         LeaderElection election,
@@ -24,8 +25,11 @@ record GroupNodeFactory(
         Environment environment,
         ApplicationEligibility eligibility) {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** The lease of a majority is too short for a database. */
-    private static final Duration LEAST_LEASE_BESIDE_MAJORITY = Duration.ofSeconds(3);
+    /**
+     * The minimum lease if the application elects through {@code regente.peers}, whose usual lease is too short for a
+     * database.
+     */
+    private static final Duration MIN_DATABASE_LEASE = Duration.ofSeconds(3);
 
     private record WithoutPort(LeaseStore store) implements LeaseStore {
         @Override
@@ -62,14 +66,15 @@ record GroupNodeFactory(
         Duration lease = config.lease();
         if (store == null) {
             if (database.find("job groups need", "mark one as @Primary") == null) {
-                LOG.warn(
-                        "all job groups run on the leader: for leaders of their own, give the application a DataSource");
+                LOG.warn("all job groups run on the application's leader, because there is no database for their"
+                        + " elections. To give each group its own leader, add a DataSource");
                 return null;
             }
-            store = new DatabaseSettings(environment, database).register(properties);
-            lease = Collections.max(List.of(lease, LEAST_LEASE_BESIDE_MAJORITY));
+            store = new DatabaseSettings(environment, database).leaseStore(properties);
+            lease = Collections.max(List.of(lease, MIN_DATABASE_LEASE));
             if (cluster.equals(ElectionProperties.CLUSTER)) {
-                // peers need no name to be told from another application, but rows in a database do
+                // With peers the cluster may have the default name, but applications that share a database need
+                // distinct names.
                 cluster = environment.getProperty("spring.application.name", cluster);
             }
         }
@@ -85,7 +90,7 @@ record GroupNodeFactory(
                     .buildNode();
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    "job groups elect in the cluster " + cluster + "-job-groups, but " + e.getMessage(),
+                    "job groups need a cluster named " + cluster + "-job-groups, but " + e.getMessage(),
                     "set a shorter regente.cluster");
         }
     }

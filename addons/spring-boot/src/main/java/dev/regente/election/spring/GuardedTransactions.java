@@ -29,7 +29,11 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** Fences Spring's transactions with a {@link JdbcGuard}. */
+/**
+ * The {@link TransactionFence} of the starter, which uses a {@link JdbcGuard}. The first use of a token <em>seals</em>
+ * the resource: it stores the token on a separate connection, which shuts out older leaders. Each transaction then
+ * checks its token at its commit.
+ */
 final class GuardedTransactions implements TransactionFence, SmartInitializingSingleton {
     private static final int MYSQL_READ_ONLY_SERVER = 1290;
     private static final int ORACLE_READ_ONLY_TRANSACTION = 1456;
@@ -41,8 +45,11 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
     private final Duration limit;
     private final DataSource database;
     private final JdbcTemplate jdbc;
-    /** Null if a seal must follow the tenant of its thread, and so takes a second connection of the application. */
-    private final @Nullable OwnConnections own;
+    /**
+     * The dedicated connection for seals. Null if the {@code DataSource} may route by tenant; a seal then borrows a
+     * second connection from it.
+     */
+    private final @Nullable DedicatedConnections dedicated;
     /** Where seals get their connections. */
     private final DataSource sealing;
     /** The last sealed token, by URL, user and resource. */
@@ -61,15 +68,18 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         limit = settings.fenceTimeout();
         database = bean instanceof TransactionAwareDataSourceProxy proxy ? proxy.getTargetDataSource() : bean;
         jdbc = new JdbcTemplate(database);
-        own = OwnConnections.HAS_HIKARI && HikariCopy.isPool(database) ? settings.sealConnections() : null;
-        sealing = own == null ? database : own.dataSource();
+        dedicated = DedicatedConnections.HAS_HIKARI && HikariCopy.isPool(database) ? settings.sealConnections() : null;
+        sealing = dedicated == null ? database : dedicated.dataSource();
     }
 
-    /** Migrations have run by now, and the pool has a free connection, which it may lack at the first seal. */
+    /**
+     * Opens the dedicated connection. Migrations have run by now, and the pool still has a free connection for the
+     * check, which it may lack at the first seal.
+     */
     @Override
     public void afterSingletonsInstantiated() {
-        if (own != null) {
-            own.begin();
+        if (dedicated != null) {
+            dedicated.openOnce();
         }
     }
 
@@ -80,7 +90,7 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
                 current.isPresent() ? Optional.empty() : election.getObject().lead();
         if (current.isEmpty() && lead.isEmpty()) {
             NotLeaderException refusal =
-                    new NotLeaderException("this instance does not lead, and may not write '" + resource + "'");
+                    new NotLeaderException("this instance is not the leader, so it may not write '" + resource + "'");
             currentTransaction().ifPresent(holder -> FencedTransaction.register(holder, this::markRollbackOnly)
                     .refuse(refusal));
             throw refusal;
@@ -99,24 +109,29 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         JdbcGuard guard = settings.guard(resource);
         Connection connection = holder.getConnection();
         FencedTransaction.register(holder, this::markRollbackOnly)
-                .fence(() -> translated(() -> seal(guard, resource, connection, token)), isLate -> {
+                .fence(() -> translateExceptions(() -> seal(guard, resource, connection, token)), isDuringCommit -> {
                     boolean isReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
-                    // a late call may come from a flush
-                    if (!isLate && !isReadOnly) {
+                    // A call during the commit may itself come from a flush.
+                    if (!isDuringCommit && !isReadOnly) {
                         flushEntities();
                     }
-                    return withRow(resource, () -> admit(guard, connection, token, isReadOnly));
+                    return trackLockWait(resource, () -> admit(guard, connection, token, isReadOnly));
                 });
     }
 
-    /** Returns the connection of the current transaction; empty if there is none, or each of its statements commits by itself. */
+    /**
+     * Returns the connection of the current transaction; empty if there is none, or each of its statements commits by
+     * itself.
+     */
     private Optional<ConnectionHolder> currentTransaction() {
         if (!TransactionSynchronizationManager.isActualTransactionActive()
                 || !TransactionSynchronizationManager.isSynchronizationActive()
                 || !(TransactionSynchronizationManager.getResource(database) instanceof ConnectionHolder holder)) {
             return Optional.empty();
         }
-        return translated(() -> holder.getConnection().getAutoCommit()) ? Optional.empty() : Optional.of(holder);
+        return translateExceptions(() -> holder.getConnection().getAutoCommit())
+                ? Optional.empty()
+                : Optional.of(holder);
     }
 
     /** A step that may throw JDBC's exception. */
@@ -124,11 +139,11 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         T run() throws SQLException;
     }
 
-    private <T> T withRow(String resource, Step<T> step) {
-        return waits.during(resource, () -> translated(step));
+    private <T> T trackLockWait(String resource, Step<T> step) {
+        return waits.track(resource, () -> translateExceptions(step));
     }
 
-    private <T> T translated(Step<T> step) {
+    private <T> T translateExceptions(Step<T> step) {
         return jdbc.execute((Connection unused) -> step.run());
     }
 
@@ -139,8 +154,8 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         if (sealed.getOrDefault(row, -1L) == token) {
             return token;
         }
-        return withRow(resource, () -> {
-            if (!sealBesideEmptyPool(guard, connection, token)) {
+        return trackLockWait(resource, () -> {
+            if (!trySealWithTemporaryPool(guard, connection, token)) {
                 guard.prepare(sealing);
                 guard.seal(sealing, token, limit);
             }
@@ -149,11 +164,13 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
     }
 
     /**
-     * Seals for a fence that was created inside a transaction. The check of its own connection would wait for a second connection of the
-     * pool; instead the caller's connection must see the seal. Returns false if the usual way must be taken.
+     * Seals through a temporary pool if the application's pool is exhausted and the dedicated connection has not been
+     * checked yet. That happens when the fence is first created inside a transaction; the check would then wait for a
+     * second pooled connection. Instead, the caller's connection must see the seal. Returns false if the caller must
+     * seal in the usual way.
      */
-    private boolean sealBesideEmptyPool(JdbcGuard guard, Connection connection, long token) throws SQLException {
-        if (own == null || !own.awaitsFirstCheck() || !HikariCopy.isEmpty(database)) {
+    private boolean trySealWithTemporaryPool(JdbcGuard guard, Connection connection, long token) throws SQLException {
+        if (dedicated == null || !dedicated.awaitsFirstCheck() || !HikariCopy.isExhausted(database)) {
             return false;
         }
         try (HikariCopy spare = HikariCopy.of(database, "fences", 1)) {
@@ -163,7 +180,10 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         return guard.highest(connection) >= token;
     }
 
-    /** Checks the token, unless the database lets the transaction write nothing. For many drivers {@code readOnly} is only a hint. */
+    /**
+     * Checks the token, unless the database itself enforces that the transaction is read-only. Spring's flag is not
+     * enough, because many drivers treat it as a hint.
+     */
     private Runnable admit(JdbcGuard guard, Connection connection, long token, boolean isReadOnly) throws SQLException {
         // on PostgreSQL the refused lock would abort the transaction
         if (isReadOnly
@@ -191,7 +211,10 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
         };
     }
 
-    /** Keeps JPA from writing its pending entities at the commit. Returns false if no manager of the application has a transaction. */
+    /**
+     * Marks the current transaction as rollback-only, which keeps JPA from writing its pending entities at the commit.
+     * Returns false if no transaction manager has a transaction.
+     */
     private boolean markRollbackOnly() {
         boolean isMarked = false;
         for (PlatformTransactionManager manager : managers) {
@@ -200,13 +223,16 @@ final class GuardedTransactions implements TransactionFence, SmartInitializingSi
                         new DefaultTransactionDefinition(TransactionDefinition.PROPAGATION_MANDATORY)));
                 isMarked = true;
             } catch (IllegalTransactionStateException e) {
-                // this manager has none
+                // This manager has no current transaction.
             }
         }
         return isMarked;
     }
 
-    /** Writes what JPA has kept back. If the guard's row is always the last one that transactions lock, it causes no deadlock. */
+    /**
+     * Flushes JPA's pending writes. The guard's row is then the last row that each transaction locks, so it cannot
+     * cause a deadlock.
+     */
     private void flushEntities() {
         managers.ifUnique(manager -> {
             TransactionTemplate current = new TransactionTemplate(manager);

@@ -18,7 +18,7 @@ public class HealthForBoot4 {
             ObjectProvider<LeaderElection> election,
             LeaderOnlyJobs jobs,
             ObjectProvider<LeaderOnlyComponents> components) {
-        return () -> health(ElectionHealth.live(election, jobs).andComponentsStop(components.getIfAvailable()));
+        return () -> health(ElectionHealth.live(election, jobs).withStuckComponents(components.getIfAvailable()));
     }
 
     @Bean
@@ -30,8 +30,8 @@ public class HealthForBoot4 {
     HealthIndicator electionJobsHealthIndicator(
             LeaderOnlyJobs jobs, ObjectProvider<LeaderOnlyComponents> components, ObjectProvider<FenceWaits> waits) {
         return () -> health(ElectionHealth.jobs(jobs)
-                .andComponentsRun(components.getIfAvailable())
-                .andFencesPass(waits.getIfAvailable()));
+                .withFailedComponents(components.getIfAvailable())
+                .withBlockedFences(waits.getIfAvailable()));
     }
 
     private static Health health(ElectionHealth state) {

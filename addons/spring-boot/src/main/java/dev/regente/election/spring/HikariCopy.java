@@ -10,9 +10,15 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
-/** A small pool with the settings of the application's. It asks that pool for the credentials of each new connection, since they may rotate. */
+/**
+ * A small connection pool with the settings of the application's HikariCP pool. It reads the credentials from that pool
+ * for each new connection, because they may rotate.
+ */
 sealed class HikariCopy extends HikariDataSource {
-    /** Not the {@code connectionTimeout}: that would also become the login timeout of all drivers in this JVM. */
+    /**
+     * The longest wait for a connection. It is not set as {@code connectionTimeout}, which would also become the login
+     * timeout of all drivers in this JVM.
+     */
     private static final long BORROW_MILLIS = 1_000;
 
     private static final boolean HAS_CREDENTIALS =
@@ -22,13 +28,13 @@ sealed class HikariCopy extends HikariDataSource {
     /** The user of the open connections. */
     private volatile @Nullable String user;
 
-    private HikariCopy(HikariDataSource original, String purpose, int most) {
+    private HikariCopy(HikariDataSource original, String purpose, int maxSize) {
         this.original = original;
         user = original.getUsername();
         original.copyStateTo(this);
         setPoolName("regente-" + purpose.replace(' ', '-'));
         setMinimumIdle(1);
-        setMaximumPoolSize(most);
+        setMaximumPoolSize(maxSize);
         setInitializationFailTimeout(1);
         setLeakDetectionThreshold(0);
         setRegisterMbeans(false);
@@ -40,18 +46,21 @@ sealed class HikariCopy extends HikariDataSource {
         }
     }
 
-    /** Whether this is a pool itself, and no wrapper, which might route. */
+    /**
+     * Returns whether the {@code DataSource} is a HikariCP pool itself. A wrapper does not count, because it might
+     * route by tenant.
+     */
     static boolean isPool(DataSource application) {
         return application instanceof HikariDataSource;
     }
 
-    /** Returns a copy of the pool that this is or wraps; null if there is none. */
-    static @Nullable HikariCopy of(DataSource application, String purpose, int most) throws SQLException {
+    /** Returns a copy of the HikariCP pool that the {@code DataSource} is or wraps, or null if there is none. */
+    static @Nullable HikariCopy of(DataSource application, String purpose, int maxSize) throws SQLException {
         if (!application.isWrapperFor(HikariDataSource.class)) {
             return null;
         }
         HikariDataSource original = application.unwrap(HikariDataSource.class);
-        HikariCopy copy = create(original, purpose, most);
+        HikariCopy copy = create(original, purpose, maxSize);
         boolean isKept = false;
         try {
             isKept = !copy.isSerializable();
@@ -61,21 +70,24 @@ sealed class HikariCopy extends HikariDataSource {
             }
         }
         if (!isKept) {
-            // Regente's statements need no isolation, and its heartbeats would abort each serializable job that
-            // outlasts one
-            copy = create(original, purpose, most);
+            // Regente's statements do not need serializable isolation. At that level, a heartbeat of the run lock would
+            // abort the job's own transaction.
+            copy = create(original, purpose, maxSize);
             copy.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
         }
         return copy;
     }
 
-    private static HikariCopy create(HikariDataSource original, String purpose, int most) {
+    private static HikariCopy create(HikariDataSource original, String purpose, int maxSize) {
         return HAS_CREDENTIALS
-                ? WithCredentials.create(original, purpose, most)
-                : new HikariCopy(original, purpose, most);
+                ? WithCredentials.create(original, purpose, maxSize)
+                : new HikariCopy(original, purpose, maxSize);
     }
 
-    /** The level may come from the pool, the URL or the server. SQLite has no other one. */
+    /**
+     * Asks a real connection, because the level may come from the pool, the URL or the server. SQLite is exempt,
+     * because it has no other level.
+     */
     private boolean isSerializable() throws SQLException {
         try (Connection connection = getConnection()) {
             return connection.getTransactionIsolation() == Connection.TRANSACTION_SERIALIZABLE
@@ -83,8 +95,8 @@ sealed class HikariCopy extends HikariDataSource {
         }
     }
 
-    /** Whether this pool has handed out all connections that it may have. */
-    static boolean isEmpty(DataSource application) {
+    /** Returns whether all connections of the application's pool are in use. */
+    static boolean isExhausted(DataSource application) {
         HikariDataSource pool = (HikariDataSource) application;
         return pool.getHikariPoolMXBean().getActiveConnections() >= pool.getMaximumPoolSize();
     }
@@ -92,7 +104,7 @@ sealed class HikariCopy extends HikariDataSource {
     /** Returns a connection. Once the first one exists, waits for at most a second. */
     Connection borrow() throws SQLException {
         if (original.isClosed() || isClosed()) {
-            throw new SQLException("the pool was closed or replaced");
+            throw new SQLException("the application's connection pool was closed or replaced");
         }
         if (!(getHikariPoolMXBean() instanceof HikariPool pool)) {
             return getConnection();
@@ -106,7 +118,7 @@ sealed class HikariCopy extends HikariDataSource {
         return pool.getConnection(BORROW_MILLIS);
     }
 
-    /** Whether it has connections, though all may be busy. */
+    /** Returns whether this pool has open connections, even if all are busy. */
     boolean isUsable() {
         return !original.isClosed() && getHikariPoolMXBean().getTotalConnections() > 0;
     }
@@ -121,14 +133,17 @@ sealed class HikariCopy extends HikariDataSource {
         return original.getPassword();
     }
 
-    /** For HikariCP 6 and later. Earlier versions lack the type {@link Credentials}, and fail when their debug log lists these methods. */
+    /**
+     * For HikariCP 6 and later. Earlier versions lack the type {@link Credentials}, and fail when their debug log lists
+     * these methods.
+     */
     private static final class WithCredentials extends HikariCopy {
-        private WithCredentials(HikariDataSource original, String purpose, int most) {
-            super(original, purpose, most);
+        private WithCredentials(HikariDataSource original, String purpose, int maxSize) {
+            super(original, purpose, maxSize);
         }
 
-        private static HikariCopy create(HikariDataSource original, String purpose, int most) {
-            return new WithCredentials(original, purpose, most);
+        private static HikariCopy create(HikariDataSource original, String purpose, int maxSize) {
+            return new WithCredentials(original, purpose, maxSize);
         }
 
         @Override

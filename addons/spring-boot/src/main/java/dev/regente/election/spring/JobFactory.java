@@ -22,7 +22,10 @@ import org.springframework.beans.factory.config.EmbeddedValueResolver;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.util.StringValueResolver;
 
-/** Creates the jobs of {@link LeaderOnly} methods that have a schedule with fixed times, and gives each a name of its own. */
+/**
+ * Creates a {@link ScheduledJob} with a unique name for each {@link LeaderOnly} method that is scheduled at fixed
+ * times. Other scheduled methods get a lock instead, if a store is available.
+ */
 final class JobFactory {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
 
@@ -31,15 +34,20 @@ final class JobFactory {
     private final StringValueResolver properties;
     private final boolean usesDatabase;
     private final JobGroups groups;
-    /** The names of jobs by method. */
+    /** The name of each job, by the description of its method. */
     private final Map<String, String> names = new ConcurrentHashMap<>();
-    /** The methods by the names of their jobs. */
+    /** The description of each method, by the name of its job. */
     private final Map<String, String> owners = new ConcurrentHashMap<>();
 
-    private volatile boolean isLate;
+    private volatile boolean hasCreatedStartupJobs;
     private volatile @Nullable SlotStore sharedStore;
 
-    /** @param usesDatabase whether the election needs the database anyway, so that methods without slots may need it too */
+    /**
+     * Creates the factory.
+     *
+     * @param usesDatabase whether the election already depends on a lease store, so that methods without fixed times
+     *     may depend on it for their locks
+     */
     JobFactory(
             Supplier<@Nullable SlotStore> stores,
             ConfigurableBeanFactory beans,
@@ -63,19 +71,19 @@ final class JobFactory {
         for (LeaderOnlyMethod method : added) {
             SpringSchedule schedule = SpringSchedule.of(method.method(), method.target(), properties);
             String group = properties.resolveStringValue(method.annotation().group());
-            boolean isScheduled =
-                    isScheduling && (schedule.hasOthers() || !schedule.slots().isEmpty());
-            method.setGroup(groups.find(group == null ? "" : group, isScheduled));
-            if (method.annotation().exactlyOnce() && schedule.hasOthers()) {
+            boolean isScheduled = isScheduling
+                    && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
+            method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
+            if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
                 throw ExactlyOnceRules.noSlots(method.name());
             } else if (schedule.slots().isEmpty()) {
                 continue;
             }
-            if (schedule.hasOthers()) {
+            if (schedule.hasOtherSchedules()) {
                 LOG.warn(
-                        "{} runs on the node that leads at its time, and on none if the leader fails then: it has schedules with"
-                                + " fixed times and others, such as fixedDelay or a different initialDelay. To have each slot run"
-                                + " once, make two methods of it",
+                        "{} misses a run if the leader fails at that moment, because it mixes fixed times with"
+                                + " other schedules, such as fixedDelay or a different initialDelay. To have missed runs"
+                                + " caught up, split it into two methods",
                         method.name());
             } else {
                 schedules.put(method, schedule);
@@ -86,24 +94,25 @@ final class JobFactory {
         schedules.keySet().forEach(method -> {
             if (store == null && !method.annotation().exactlyOnce()) {
                 LOG.warn(
-                        "{} runs on the node that leads at its time, and on none if the leader fails then: to have each slot run"
-                                + " once, give the application a DataSource or set regente.slots",
+                        "{} misses a run if the leader fails at that moment, because there is no store to record"
+                                + " its runs. To have missed runs caught up, give the application a DataSource or set"
+                                + " regente.slots",
                         method.name());
             } else {
                 // a bean may be destroyed and created anew
-                method.setName(names.computeIfAbsent(method.description(), any -> jobName(method, all)));
+                method.setName(names.computeIfAbsent(method.description(), any -> reserveName(method, all)));
                 named.add(method);
             }
         });
         Map<LeaderOnlyMethod, String> replaced =
-                store instanceof JdbcSlots database ? SimilarNames.separate(named, all, database) : Map.of();
-        named.forEach(method -> method.setJob(job(method, schedules.get(method), store)));
-        // instances that do not have the similar job yet still use the shared rows
+                store instanceof JdbcSlots database ? SimilarNames.renameCollisions(named, all, database) : Map.of();
+        named.forEach(method -> method.setJob(createJob(method, schedules.get(method), store)));
+        // Instances that do not have the similarly named job yet still use the old name.
         replaced.forEach((method, name) -> method.job().renamedFrom(name));
         added.stream()
                 .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
-                .forEach(this::keepCallsApart);
-        isLate = true;
+                .forEach(this::addLock);
+        hasCreatedStartupJobs = true;
     }
 
     /** Returns the same store for all jobs, so that it knows which jobs this instance has. */
@@ -114,7 +123,7 @@ final class JobFactory {
         return sharedStore;
     }
 
-    private void keepCallsApart(LeaderOnlyMethod method) {
+    private void addLock(LeaderOnlyMethod method) {
         SlotStore store = stores.get();
         if (store != null) {
             String given = properties.resolveStringValue(method.annotation().name());
@@ -132,15 +141,16 @@ final class JobFactory {
             }
         } catch (IllegalArgumentException e) {
             throw new SettingException(
-                    "the silenceLimit of " + method.description() + " is '" + limit + "'",
+                    "the silenceLimit of " + method.description() + " is '" + limit
+                            + "', which is not a valid duration",
                     "give a positive duration, such as 30s or 2m");
         }
     }
 
-    private ScheduledJob job(LeaderOnlyMethod method, SpringSchedule schedule, @Nullable SlotStore store) {
+    private ScheduledJob createJob(LeaderOnlyMethod method, SpringSchedule schedule, @Nullable SlotStore store) {
         LeaderOnly annotation = method.annotation();
         ScheduledJob job = annotation.exactlyOnce()
-                ? ExactlyOnceRules.job(method, schedule.all(), store, beans)
+                ? ExactlyOnceRules.createJob(method, schedule.all(), store, beans)
                 : ScheduledJob.of(
                         method.name(),
                         schedule.all(),
@@ -149,8 +159,8 @@ final class JobFactory {
                                 method.runSlot(slot, token, () -> method.callForJob(MethodInvocation::proceed)));
         if (method.isAsync()) {
             LOG.warn(
-                    "{}: a slot counts as done when this method has begun, and a stop does not wait for its end, because it is"
-                            + " @Async. Remove @Async: the scheduler has threads of its own",
+                    "{} is @Async, so a run counts as done as soon as it has started, and a shutdown does not"
+                            + " wait for it. Remove @Async: the scheduler has threads of its own",
                     method.name());
         }
         long created = System.nanoTime();
@@ -177,13 +187,14 @@ final class JobFactory {
     }
 
     /**
-     * Returns the name of a job: that of its annotation, or {@code Class.method}. If several beans would have the same, it is {@code
-     * bean.method}; so it is for a bean that is created when it is first used, since others may follow in any order.
+     * Chooses and reserves the name of a job: the name in its annotation, or else {@code Class.method}. It is
+     * {@code bean.method} if several beans would get the same name, and for lazy beans, whose order of creation is
+     * unknown.
      */
-    private String jobName(LeaderOnlyMethod method, Collection<LeaderOnlyMethod> all) {
+    private String reserveName(LeaderOnlyMethod method, Collection<LeaderOnlyMethod> all) {
         String name = properties.resolveStringValue(method.annotation().name());
         if (name == null || name.isEmpty()) {
-            boolean unique = !isLate
+            boolean unique = !hasCreatedStartupJobs
                     && all.stream().noneMatch(other -> !other.isSameAs(method) && hasSameDefault(other, method));
             name = unique ? shorten(method.defaultName()) : nameWithBean(method);
         }
@@ -191,7 +202,7 @@ final class JobFactory {
         if (owner != null && !owner.equals(method.description())) {
             throw new IllegalStateException("two jobs have the name '" + name + "': " + owner + " and "
                     + method.description()
-                    + ". Slots are stored under this name: give each @LeaderOnly a name of its own");
+                    + ". Runs are recorded under this name, so give each @LeaderOnly a unique name");
         }
         return name;
     }

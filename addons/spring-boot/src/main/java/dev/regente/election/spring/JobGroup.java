@@ -11,11 +11,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link LeaderOnly} work that has one leader. Before this node gives up that leadership, none begins, and what runs ends. */
+/**
+ * The {@link LeaderOnly} methods and components that share one election. Before this node gives up that leadership
+ * gracefully, the group stops new work from starting and waits for running work to end.
+ */
 final class JobGroup {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
-    /** Work that ends in this time is not worth a line in the log. */
-    private static final Duration SHORT = Duration.ofMillis(200);
+    /** A wait that is shorter than this is not logged. */
+    private static final Duration QUIET_WAIT = Duration.ofMillis(200);
 
     private final Supplier<@Nullable LeaderElection> election;
     private final Duration stopTimeout;
@@ -51,9 +54,11 @@ final class JobGroup {
         return work;
     }
 
-    /** Blocks until running work has ended, and lets none begin in this leadership, which this node then gives up. */
-    void endWith(Lead lead) {
-        work.endWith(lead);
+    /**
+     * Prevents new work for the rest of this leadership, and waits for running work to end. The caller then steps down.
+     */
+    void drainBeforeStepDown(Lead lead) {
+        work.pauseForRestOf(lead);
         awaitEndOrWarn(stopTimeout);
     }
 
@@ -61,8 +66,8 @@ final class JobGroup {
         List<String> names = awaitEnd(atMost);
         if (!names.isEmpty()) {
             LOG.error(
-                    "gives up the lead after {} s although this still runs, and another node may begin the same: {}."
-                            + " regente.stop-timeout sets a longer time",
+                    "giving up leadership after {} s although this work is still running: {}. Another node"
+                            + " may start the same work. To wait longer, raise regente.stop-timeout",
                     stopTimeout.toSeconds(),
                     names);
         }
@@ -70,18 +75,24 @@ final class JobGroup {
 
     /** Waits until running work has ended. Returns the names of what still runs. */
     private List<String> awaitEnd(Duration atMost) {
-        // most work that runs is a job that finds no slot to run
-        work.awaitEnd(atMost.compareTo(SHORT) < 0 ? atMost : SHORT);
+        // Usually the running work is only a poll that finds nothing due.
+        work.awaitEnd(atMost.compareTo(QUIET_WAIT) < 0 ? atMost : QUIET_WAIT);
         List<String> names = work.names();
         if (!names.isEmpty()) {
-            LOG.info("keeps the lead until this has ended, for at most {} s: {}", atMost.toSeconds(), names);
+            LOG.info(
+                    "waiting up to {} s for this work to end before giving up leadership: {}",
+                    atMost.toSeconds(),
+                    names);
             work.awaitEnd(atMost);
             names = work.names();
         }
         return names;
     }
 
-    /** Transfers the leadership gracefully. A leader without a port has no successor, and refuses before any work stops. */
+    /**
+     * Transfers leadership gracefully. A leader without a port cannot reach a successor, so it refuses before stopping
+     * any work.
+     */
     CompletableFuture<HandOffResult> transfer(Election real, int target) {
         if (real.isLeader() && real.port() == 0) {
             return CompletableFuture.completedFuture(new HandOffResult(
@@ -90,18 +101,18 @@ final class JobGroup {
                     "nobody-to-hand-over-to: a transfer needs connections between the instances. Leave regente.open-port on,"
                             + " and with Kubernetes set regente.key; or shut this instance down"));
         }
-        return handOver(() -> real.handOff(target));
+        return drainAndTransfer(() -> real.handOff(target));
     }
 
     /**
-     * Lets no work begin, blocks until running work has ended, and then transfers the leadership. Work may begin again when the election
-     * has answered.
+     * Pauses new work, waits for running work to end, and then transfers leadership. Work may start again once the
+     * election has answered.
      *
-     * @param handOff asks the election; not called if work still runs after the time of a stop
+     * @param handOff asks the election for the transfer; not called if work is still running after the stop timeout
      * @return the answer of the election, or a refusal with the names of the work that runs
      */
-    CompletableFuture<HandOffResult> handOver(Supplier<CompletableFuture<HandOffResult>> handOff) {
-        work.beginHandOver();
+    CompletableFuture<HandOffResult> drainAndTransfer(Supplier<CompletableFuture<HandOffResult>> handOff) {
+        work.beginTransfer();
         CompletableFuture<HandOffResult> answer;
         try {
             List<String> names = awaitEnd(stopTimeout);
@@ -110,11 +121,12 @@ final class JobGroup {
                     : CompletableFuture.completedFuture(new HandOffResult(
                             false,
                             null,
-                            "this node keeps the lead, because this still runs after " + stopTimeout.toSeconds()
-                                    + " s: " + names + ". Try again later, or set a longer regente.stop-timeout"));
+                            "this node stays the leader, because this work is still running after "
+                                    + stopTimeout.toSeconds() + " s: " + names
+                                    + ". Try again later, or set a longer regente.stop-timeout"));
         } catch (RuntimeException e) {
             answer = CompletableFuture.failedFuture(e);
         }
-        return answer.whenComplete((result, failure) -> work.endHandOver());
+        return answer.whenComplete((result, failure) -> work.endTransfer());
     }
 }

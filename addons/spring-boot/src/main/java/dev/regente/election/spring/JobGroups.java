@@ -11,9 +11,15 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The job groups of this instance. It is a candidate in the election of each group of which it schedules a job. Thread-safe. */
+/**
+ * Manages the job groups of this instance, each of which has its own election. The instance is a candidate for every
+ * group in which it schedules a job. Thread-safe.
+ */
 final class JobGroups {
-    /** Valid in the name of a Lease, and distinct in a database that ignores case. */
+    /**
+     * The pattern of group names. They must be valid in the name of a Kubernetes Lease, and stay distinct in a database
+     * that ignores case.
+     */
     private static final String NAME = "(?=.{1,30}$)[a-z0-9]+(-[a-z0-9]+)*";
 
     private final JobGroup main;
@@ -40,7 +46,7 @@ final class JobGroups {
         this.stopTimeout = stopTimeout;
     }
 
-    /** Returns the work of the application's election. */
+    /** Returns the group of the application's own election, which has all work without a named group. */
     JobGroup main() {
         return main;
     }
@@ -51,29 +57,31 @@ final class JobGroups {
     }
 
     /**
-     * Returns a group; the main one for an empty name, and where groups have no elections, as with a fake one.
+     * Returns the named group, and creates it if necessary. Returns the main group if the name is empty, or if groups
+     * cannot have elections, as with a fake election.
      *
      * @param isScheduled whether this instance schedules the job that asks
      */
-    synchronized JobGroup find(String name, boolean isScheduled) {
+    synchronized JobGroup getOrCreate(String name, boolean isScheduled) {
         if (!name.isEmpty() && !name.matches(NAME)) {
             throw new SettingException(
-                    "a job has the group '" + name + "'", "name it with at most 30 of a-z, 0-9 and inner hyphens");
+                    "the job group name '" + name + "' is invalid",
+                    "use at most 30 characters: a-z, 0-9 and inner hyphens");
         }
-        JobGroup group = name.isEmpty() || node() == null
+        JobGroup group = name.isEmpty() || getOrBuildNode() == null
                 ? main
                 : groups.computeIfAbsent(name, any -> new JobGroup(() -> elections.get(name), stopTimeout));
         if (isScheduled) {
             group.markUsed();
         }
         if (running) {
-            // a bean that is created when it is first used
+            // The job belongs to a lazy bean, which was created after the start.
             groups.forEach(this::join);
         }
         return group;
     }
 
-    private @Nullable ElectionNode node() {
+    private @Nullable ElectionNode getOrBuildNode() {
         if (node == null && !hasNoStore) {
             GroupNodeFactory factory = factories.get();
             node = factory == null ? null : factory.build();
@@ -93,9 +101,9 @@ final class JobGroups {
         }
         if (balancer == null) {
             try {
-                node().start();
+                getOrBuildNode().start();
             } catch (ElectionStartException e) {
-                throw new IllegalStateException("the elections of job groups do not start: " + e.getMessage(), e);
+                throw new IllegalStateException("the elections of job groups could not start: " + e.getMessage(), e);
             }
             balancer = new GroupBalancer(node.config(), stores.get(), main, factories.get()::wasEligible);
         }
@@ -105,7 +113,7 @@ final class JobGroups {
         balancer.add(election, group);
     }
 
-    /** Lets no job of a group begin, and gives up the groups in which none runs. */
+    /** Stops new jobs from starting, and leaves the elections of the groups that have no running job. */
     synchronized void beginStop() {
         running = false;
         groups.values().forEach(group -> group.work().stop());
@@ -120,7 +128,7 @@ final class JobGroups {
         });
     }
 
-    /** Gives up each other group when its jobs have ended, or the time is over. */
+    /** Leaves the remaining elections, each when its jobs have ended or the stop timeout has passed. */
     void endStop(long beganNanos) {
         elections.forEach((name, election) -> {
             groups.get(name).awaitEndOrWarn(stopTimeout.minusNanos(System.nanoTime() - beganNanos));

@@ -8,7 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
-/** Applies {@code regente.kubernetes=true} to the election and to the slots. Only this class uses the optional add-on. */
+/**
+ * Applies {@code regente.kubernetes=true} to the election and to the slots. Only this class uses the optional add-on.
+ */
 record KubernetesSettings(Environment environment) {
 
     KubernetesSettings {

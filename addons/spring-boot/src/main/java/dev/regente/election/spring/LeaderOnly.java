@@ -6,7 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a method or a component that only the leader runs. On other nodes a call of the method returns at once and does nothing.
+ * Marks a method or a component that only the leader runs. On other nodes a call of the method returns at once and does
+ * nothing.
  *
  * <pre>{@code
  * @Scheduled(cron = "0 0 2 * * *", zone = "UTC")
@@ -14,59 +15,65 @@ import java.lang.annotation.Target;
  * void nightlyReport() { ... }
  * }</pre>
  *
- * <p>With a {@code cron} or {@code fixedRate} schedule, each slot of the schedule runs once in the whole cluster. A slot
- * that was missed because no node led runs later. {@link dev.regente.election.schedule.ScheduledJob} describes the limits.
- * The slots are stored in the application's database, or in the directory {@code regente.slots}. If the application itself calls
- * the method, it runs at once on the leader, outside the slots.
+ * <p>With a {@code cron} or {@code fixedRate} schedule, each scheduled run (called a <em>slot</em>) happens once in the
+ * whole cluster. A slot that was missed because no node led runs later.
+ * {@link dev.regente.election.schedule.ScheduledJob} describes the limits. The slots are stored in the application's
+ * database, or in the directory {@code regente.slots}. If the application itself calls the method, it runs at once on
+ * the leader, and no slot is recorded.
  *
- * <p>When the application stops, it keeps the leadership until running methods have ended, for at most {@code regente.stop-timeout}.
+ * <p>When the application stops, it keeps the leadership until running methods have ended, for at most
+ * {@code regente.stop-timeout}.
  *
  * <p>The method must return {@code void} and be called from outside its bean, as with every annotation that Spring
  * intercepts. {@link CurrentToken} has its fencing token.
  *
- * <p>On the class or the {@code @Bean} method of a {@link org.springframework.context.SmartLifecycle}, it makes the bean a
- * <em>component</em>: started after each election of this node, stopped completely before a {@linkplain LeadershipTransfer graceful
- * transfer} or shutdown, and stopped at once when the leadership is lost. The attributes are for methods.
+ * <p>On the class or the {@code @Bean} method of a {@link org.springframework.context.SmartLifecycle}, it makes the
+ * bean a <em>component</em>: started after each election of this node, stopped completely before a
+ * {@linkplain LeadershipTransfer graceful transfer} or shutdown, and stopped at once when the leadership is lost. The
+ * attributes are for methods.
  */
 @Target({ElementType.METHOD, ElementType.TYPE, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 public @interface LeaderOnly {
     /**
-     * The name under which the slots of the job are stored, the same on all nodes. By default {@code Class.method}, or {@code
-     * bean.method} if several beans have the same. May contain {@code ${...}}.
+     * The name under which the slots of the job are stored, the same on all nodes. By default {@code Class.method}, or
+     * {@code bean.method} if several beans have the same. May contain {@code ${...}}.
      */
     String name() default "";
 
     /**
-     * The group of a scheduled method: at most 30 of {@code a-z}, {@code 0-9} and {@code -}. May contain {@code ${...}}. Each group has a
-     * leader of its own, elected among the instances that schedule one of its jobs, and the groups are spread over the instances. The
-     * application's {@code LeaderElection} then says nothing about this job: use {@link CurrentToken}. Without a database or Kubernetes, and
-     * with an election that is not the starter's, the application's leader runs all groups.
+     * The group of a scheduled method: at most 30 characters of {@code a-z}, {@code 0-9} and {@code -}. May contain
+     * {@code ${...}}. Each group has its own leader, elected among the instances that schedule one of its jobs, and the
+     * groups are spread over the instances. The application's {@code LeaderElection} then says nothing about this job,
+     * so take its token from {@link CurrentToken}. The application's leader runs all groups if there is neither a
+     * database nor Kubernetes, or if the application supplies its own election bean.
      */
     String group() default "";
 
     /**
-     * Whether the database writes of each slot are committed exactly once. Regente then calls the method in a transaction of the
-     * application's transaction manager, and marks the slot as done in that transaction; a plain {@code @Transactional} on the method
-     * joins it. Every exception rolls back. A failed or interrupted slot is tried again with a growing pause, and the later slots wait.
+     * Whether the database writes of each slot are committed exactly once. Regente then calls the method in a
+     * transaction of the application's transaction manager, and marks the slot as done in that transaction; a plain
+     * {@code @Transactional} on the method joins it. Every exception rolls back. A failed or interrupted slot is tried
+     * again with a growing pause, and the later slots wait.
      *
-     * <p>Effects outside that transaction, such as a mail or a {@code REQUIRES_NEW} transaction, happen again with each attempt. The
-     * application does not start where the promise cannot hold, for example without a {@code cron} or {@code fixedRate} schedule.
+     * <p>Effects outside that transaction, such as a mail or a {@code REQUIRES_NEW} transaction, happen again with each
+     * attempt. The application does not start where the promise cannot hold, for example without a {@code cron} or
+     * {@code fixedRate} schedule.
      */
     boolean exactlyOnce() default false;
 
     /**
-     * How many of the slots that are due run, the newest ones; older ones are given up. The default, -1, stands for 1, and with {@link
-     * #exactlyOnce} for 10,000.
+     * The maximum number of missed slots to run. The newest ones run, and older ones are dropped. The default, -1,
+     * stands for 1, and with {@link #exactlyOnce} for 10,000.
      */
     int catchUp() default -1;
 
-    /** Whether a slot runs again whose run was interrupted, or refused by a fencing guard; by default it is skipped. */
+    /** Whether to repeat a run that was interrupted, or refused by a fencing guard. By default it is skipped. */
     boolean repeatInterrupted() default false;
 
     /**
-     * How long the next run waits for a run whose instance has fallen silent, such as {@code 2m}; by default 30 s. It does not limit how
-     * long a run may take. May contain {@code ${...}}.
+     * How long the next run waits for a run whose instance has stopped sending heartbeats, such as {@code 2m}; by
+     * default 30 s. It does not limit how long a run may take. May contain {@code ${...}}.
      *
      * @see dev.regente.election.schedule.ScheduledJob#silenceLimit
      */

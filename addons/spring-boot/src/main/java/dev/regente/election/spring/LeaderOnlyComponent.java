@@ -14,9 +14,9 @@ import org.springframework.context.Phased;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * A bean or listener container that runs on the leader. In each leadership a thread of its own starts, watches and stops it, so that a
- * call that hangs holds up neither the election nor the stop of other components. One thread at a time controls it; any may ask for its
- * health.
+ * Controls one lifecycle bean or listener container that runs only on the leader. In each leadership a dedicated thread
+ * starts, watches and stops it, so that a hanging call delays neither the election nor other components. One thread at
+ * a time may call {@link #start} and {@link #stop}; any thread may query the health.
  */
 final class LeaderOnlyComponent {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
@@ -37,7 +37,10 @@ final class LeaderOnlyComponent {
     private volatile boolean hasEnded;
     private volatile @Nullable String failure;
     private CompletableFuture<Void> stopped = CompletableFuture.completedFuture(null);
-    /** The thread that is in the bean's start and has not been interrupted. Guarded by this, as is the time. */
+    /**
+     * The thread that is inside the bean's {@code start} and has not been interrupted. It and {@link #startBegan} are
+     * guarded by {@code this}.
+     */
     private @Nullable Thread starter;
 
     private long startBegan;
@@ -61,27 +64,29 @@ final class LeaderOnlyComponent {
         return dependencies.contains(beanName);
     }
 
-    /** Whether it should run: its start has been requested, and its stop has not. */
-    boolean isWanted() {
+    /** Returns whether the bean should be running: its start has been requested, and its stop has not. */
+    boolean shouldRun() {
         return stopRequest.getCount() > 0;
     }
 
     /** Whether a start has succeeded in this leadership. */
     boolean hasStarted() {
-        return isWanted() && hasStarted;
+        return shouldRun() && hasStarted;
     }
 
-    /** Whether the bean has finished or was stopped by others, and is left alone. */
+    /** Returns whether the bean has stopped by itself or was stopped by the application. It is not restarted then. */
     boolean hasEnded() {
-        return isWanted() && hasEnded;
+        return shouldRun() && hasEnded;
     }
 
     /** Returns the error that keeps the bean from running although it should. */
     Optional<String> failure() {
-        return isWanted() ? Optional.ofNullable(failure) : Optional.empty();
+        return shouldRun() ? Optional.ofNullable(failure) : Optional.empty();
     }
 
-    /** Whether the stop is complete. After one that threw, the bean says whether it still runs. */
+    /**
+     * Returns whether the stop is complete. If {@code stop} threw an exception, the bean's {@code isRunning} decides.
+     */
     boolean hasStopped() {
         return isComplete(stopped);
     }
@@ -90,7 +95,10 @@ final class LeaderOnlyComponent {
         return stop.isDone() && !(stop.isCompletedExceptionally() && bean.isRunning());
     }
 
-    /** Begins to start the bean, and tries again after each failure until {@link #stop}. Only for a component that has stopped. */
+    /**
+     * Starts the bean in the background, and retries after each failure until {@link #stop}. The component must be
+     * stopped.
+     */
     void start(Runnable onChange) {
         hasStarted = false;
         hasEnded = false;
@@ -99,15 +107,18 @@ final class LeaderOnlyComponent {
         launch(onChange);
     }
 
-    /** Begins to stop, after a start that is in progress. */
+    /** Requests a stop, and returns at once. A start that is in progress ends first. */
     void stop() {
         stopRequest.countDown();
     }
 
-    /** Stops a bean that others have started, as a registry does with all its containers when its context starts again. */
+    /**
+     * Stops the bean if other code has started it. A listener registry starts all its containers when its context
+     * restarts.
+     */
     void stopIfStartedByOthers(Runnable onChange) {
         if (hasStopped() && bean.isRunning()) {
-            LOG.warn("{} was started by others than the election, and is stopped", name);
+            LOG.warn("{} may run only on the leader, but other code has started it. Stopping it again", name);
             launch(onChange);
         }
     }
@@ -120,7 +131,7 @@ final class LeaderOnlyComponent {
     }
 
     synchronized void interruptStartAfter(Duration timeout) {
-        if (starter != null && isOver(timeout, startBegan)) {
+        if (starter != null && hasElapsed(timeout, startBegan)) {
             failure = name + " has not started within regente.stop-timeout, " + timeout.toMillis() + " ms";
             LOG.error("{}", failure);
             interruptStart();
@@ -135,17 +146,20 @@ final class LeaderOnlyComponent {
         new Thread(() -> launched.complete(null), "regente-component-" + name).start();
     }
 
-    /** Runs the bean, and runs it again after a failure or a refresh, until its stop is requested. Returns that stop. */
+    /**
+     * Runs the bean until its stop is requested, and restarts it after a failure or a refresh. Returns the future of
+     * the final stop.
+     */
     private CompletableFuture<Void> runUntilStop(Runnable onChange) {
         long pauseSeconds = 0;
-        while (isWanted()) {
+        while (shouldRun()) {
             long began = System.nanoTime();
             runOnce(onChange);
-            if (!isWanted()) {
+            if (!shouldRun()) {
                 break;
             }
             onChange.run();
-            boolean isNewFault = pauseSeconds == 0 || (hasStarted && isOver(LONGEST_PAUSE, began));
+            boolean isNewFault = pauseSeconds == 0 || (hasStarted && hasElapsed(LONGEST_PAUSE, began));
             pauseSeconds = isNewFault ? 1 : Math.min(2 * pauseSeconds, LONGEST_PAUSE.toSeconds());
             CompletableFuture<Void> stop = stopBean();
             while (!isComplete(stop)) {
@@ -155,7 +169,7 @@ final class LeaderOnlyComponent {
                 }
             }
             if (failure != null) {
-                LOG.warn("{}: the next start is in {} s, if this node leads then", failure, pauseSeconds);
+                LOG.warn("{}. Starting it again in {} s, if this node is still the leader", failure, pauseSeconds);
                 awaitStopRequest(Duration.ofSeconds(pauseSeconds));
             }
         }
@@ -169,9 +183,9 @@ final class LeaderOnlyComponent {
             hasStarted = true;
             onChange.run();
             long began = System.nanoTime();
-            while (!awaitStopRequest(POLL) && source.get() == bean && !hasFatalError()) {
+            while (!awaitStopRequest(POLL) && source.get() == bean && !detectFatalError()) {
                 // some beans say that they run only a moment after their start
-                noteEnd(isOver(Duration.ofSeconds(1), began) && !bean.isRunning());
+                recordEnded(hasElapsed(Duration.ofSeconds(1), began) && !bean.isRunning());
             }
         } catch (Throwable e) {
             LOG.error("the start of {} failed", name, e);
@@ -198,17 +212,20 @@ final class LeaderOnlyComponent {
         }
     }
 
-    private boolean hasFatalError() {
-        String error = bean instanceof ListenerContainer container ? container.fatalError() : null;
+    private boolean detectFatalError() {
+        String error = bean instanceof ListenerContainer container ? container.pollFatalError() : null;
         if (error != null) {
             failure = name + " has stopped after a fatal error (" + error + ")";
         }
         return error != null;
     }
 
-    private void noteEnd(boolean ended) {
+    private void recordEnded(boolean ended) {
         if (ended && !hasEnded) {
-            LOG.warn("{} has stopped although this node leads. It stays so unless it reports a fatal error", name);
+            LOG.warn(
+                    "{} has stopped although this node is the leader. Regente restarts it during this"
+                            + " leadership only if it reports a fatal error",
+                    name);
         }
         boolean isError = ended && bean instanceof ListenerContainer container && container.hasStoppedAbnormally();
         failure = isError ? name + " was stopped because of an error" : null;
@@ -238,11 +255,11 @@ final class LeaderOnlyComponent {
             return stopRequest.await(atMost.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             // only a stop request ends this thread: a bean may have left its own interrupt behind
-            return !isWanted();
+            return !shouldRun();
         }
     }
 
-    static boolean isOver(Duration time, long beganNanos) {
+    static boolean hasElapsed(Duration time, long beganNanos) {
         return System.nanoTime() - beganNanos >= TimeUnit.NANOSECONDS.convert(time);
     }
 }

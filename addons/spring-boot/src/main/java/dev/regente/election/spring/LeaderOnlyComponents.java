@@ -1,6 +1,6 @@
 package dev.regente.election.spring;
 
-import static dev.regente.election.spring.LeaderOnlyComponent.isOver;
+import static dev.regente.election.spring.LeaderOnlyComponent.hasElapsed;
 
 import dev.regente.election.Election;
 import dev.regente.election.Eligibility;
@@ -21,18 +21,22 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Runs the components while this node leads. A thread of its own watches the leadership, because the election's callbacks must not block,
- * and may be held up by the application. From their start to the end of their stop the components are {@link RunningWork}, for which a
- * graceful transfer waits.
+ * Starts the {@link LeaderOnly} components when this node is elected, and stops them when its leadership ends. A
+ * dedicated thread watches the leadership, because the election's callbacks must not block and may be delayed by the
+ * application. Until they have stopped, the components count as {@link RunningWork}, for which a graceful transfer
+ * waits.
  */
 final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
     static final String BEAN_NAME = "regenteComponents";
 
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
-    /** Not every election announces its changes: a fake one in a test does not. */
+    /** How often the leadership is checked without a notification. A fake election in a test sends none. */
     private static final Duration POLL = Duration.ofMillis(100);
 
-    /** Long enough for an election among nodes that are connected. */
+    /**
+     * How long this node stays out of the election after stepping down: long enough for connected nodes to elect
+     * another leader.
+     */
     private static final Duration STEP_DOWN = Duration.ofSeconds(2);
 
     private final ComponentFinder finder;
@@ -43,7 +47,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
 
     private volatile boolean running;
     private volatile @Nullable Thread thread;
-    /** Names the components whose stop is overdue. */
+    /** A message that names the components whose stop has timed out, or null. */
     private volatile @Nullable String stuck;
     /** The leadership in which all components that can start have started, or null. */
     private volatile @Nullable Lead startedIn;
@@ -63,7 +67,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         return finder.components().stream().map(LeaderOnlyComponent::name).toList();
     }
 
-    /** Lets the thread look at the leadership now. Does not block. */
+    /** Makes the watcher thread check the leadership now. Does not block. */
     void wake() {
         changes.release();
     }
@@ -87,7 +91,10 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
                 .toList();
     }
 
-    /** A leader whose component does not stop keeps its leadership, so that no other node starts the same; but it gets no new one. */
+    /**
+     * Returns whether this node may lead. A leader whose component does not stop keeps its leadership, so that no other
+     * node starts the same component. It is not elected again, though.
+     */
     Eligibility eligibility() {
         Lead lead = startedIn;
         return whyStuck()
@@ -117,19 +124,20 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         try {
             while (running) {
                 try {
-                    step(election);
+                    runOneLeadership(election);
                 } catch (RuntimeException | Error e) {
-                    LOG.error("the components {} cannot be started or stopped now", names(), e);
+                    LOG.error(
+                            "unexpected error while starting or stopping the components {}; trying again", names(), e);
                 }
                 awaitChange(null);
             }
         } catch (InterruptedException e) {
-            // the application stops, and waits no longer
+            // The application is shutting down, and its stop timeout has passed.
             finder.components().forEach(this::stopAtOnce);
         }
     }
 
-    private void step(LeaderElection election) throws InterruptedException {
+    private void runOneLeadership(LeaderElection election) throws InterruptedException {
         finder.components().forEach(each -> each.stopIfStartedByOthers(this::wake));
         stopAll(null);
         Lead lead = election.lead().orElse(null);
@@ -151,26 +159,27 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         }
     }
 
-    private boolean isWanted(Lead lead) {
+    private boolean shouldRun(Lead lead) {
         return running && lead.isValid() && !group.work().isPaused();
     }
 
     /**
-     * Starts one component after the other, and blocks for as long as they are wanted. A component that cannot start holds up only those
-     * that depend on it.
+     * Starts the components one after the other, and blocks for as long as they should run. A component that cannot
+     * start delays only those that depend on it.
      *
-     * @return false if it has ended early, because {@code mayStepDown} is set and a component cannot start
+     * @return false if a component could not start and {@code mayStepDown} is set
      */
     private boolean runAll(Lead lead, boolean mayStepDown) throws InterruptedException {
         List<LeaderOnlyComponent> all = finder.components();
-        while (isWanted(lead)) {
+        while (shouldRun(lead)) {
             all.forEach(each -> each.interruptStartAfter(timeout));
             List<LeaderOnlyComponent> missing =
                     all.stream().filter(each -> !each.hasStarted()).toList();
             if (missing.isEmpty()) {
                 hasSteppedDown = false;
             }
-            long trying = missing.stream().filter(LeaderOnlyComponent::isWanted).count();
+            long trying =
+                    missing.stream().filter(LeaderOnlyComponent::shouldRun).count();
             long failed =
                     missing.stream().filter(each -> each.failure().isPresent()).count();
             if (failed > 0 && mayStepDown) {
@@ -179,7 +188,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
             if (trying == failed) {
                 missing.stream()
                         .filter(each ->
-                                !each.isWanted() && missing.stream().noneMatch(other -> each.uses(other.name())))
+                                !each.shouldRun() && missing.stream().noneMatch(other -> each.uses(other.name())))
                         .findFirst()
                         .ifPresentOrElse(next -> next.start(this::wake), () -> startedIn = lead);
             }
@@ -188,30 +197,34 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         return true;
     }
 
-    /** Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have stopped. */
+    /**
+     * Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have
+     * stopped.
+     */
     private void stopAll(@Nullable Lead lead) throws InterruptedException {
         long began = System.nanoTime();
-        List<LeaderOnlyComponent> left = new ArrayList<>(finder.components());
-        Collections.reverse(left);
-        left.removeIf(LeaderOnlyComponent::hasStopped);
-        if (!left.isEmpty() && lead != null && !lead.isValid()) {
+        List<LeaderOnlyComponent> remaining = new ArrayList<>(finder.components());
+        Collections.reverse(remaining);
+        remaining.removeIf(LeaderOnlyComponent::hasStopped);
+        if (!remaining.isEmpty() && lead != null && !lead.isValid()) {
             LOG.warn(
-                    "the leadership has ended while {} run: the next leader may start them before they have stopped",
+                    "leadership was lost while the components {} were running, so the next leader may start"
+                            + " them before they have stopped here",
                     names());
         }
-        while (!left.isEmpty()) {
-            if (stuck == null && isOver(timeout, began)) {
-                stuck = left.stream().map(LeaderOnlyComponent::name).toList()
+        while (!remaining.isEmpty()) {
+            if (stuck == null && hasElapsed(timeout, began)) {
+                stuck = remaining.stream().map(LeaderOnlyComponent::name).toList()
                         + " did not stop within regente.stop-timeout, " + timeout.toMillis() + " ms";
-                LOG.error("{}; this node is not elected until they have", stuck);
+                LOG.error("{}. This node cannot be elected until they have stopped; restart it if they hang", stuck);
             }
             if (lead == null || !lead.isValid() || stuck != null) {
-                left.forEach(this::stopAtOnce);
+                remaining.forEach(this::stopAtOnce);
             } else {
-                left.get(0).stop();
+                remaining.get(0).stop();
             }
             awaitChange(lead);
-            left.removeIf(LeaderOnlyComponent::hasStopped);
+            remaining.removeIf(LeaderOnlyComponent::hasStopped);
         }
         stuck = null;
     }
@@ -221,26 +234,34 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         component.interruptStart();
     }
 
-    /** Lets another node try after a failed start. Doing so again and again would stop the jobs of a node that has no successor. */
+    /**
+     * Steps down after a failed start, so that another node can try. This happens only once, because a node without a
+     * successor would otherwise keep interrupting its own jobs.
+     */
     private void stepDown(Election election, Lead lead) {
-        LOG.warn(
-                "a component cannot start, so this node steps down once. If it is elected again, it keeps the leadership");
+        LOG.warn("a @LeaderOnly component cannot start, so this node steps down to let another node try."
+                + " If it is elected again, it stays the leader and keeps retrying");
         hasSteppedDown = true;
-        group.endWith(lead);
-        // followers without a connection to this node read the lease store three or four times in a lease
+        group.drainBeforeStepDown(lead);
+        // Followers without a connection notice the change only when they read the lease store, three or four times in
+        // a lease.
         Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;
         election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
     }
 
     /** Waits for {@link #wake}, the end of the lease, or the next poll. */
     private void awaitChange(@Nullable Lead lead) throws InterruptedException {
-        long left = lead == null ? 0 : lead.remaining().toNanos();
-        if (changes.tryAcquire(left > 0 ? Math.min(left, POLL.toNanos()) : POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+        long remaining = lead == null ? 0 : lead.remaining().toNanos();
+        if (changes.tryAcquire(
+                remaining > 0 ? Math.min(remaining, POLL.toNanos()) : POLL.toNanos(), TimeUnit.NANOSECONDS)) {
             changes.drainPermits();
         }
     }
 
-    /** Blocks until the components have stopped. This is the first phase of a shutdown, so the beans that they use still work. */
+    /**
+     * Blocks until the components have stopped. This is the first phase of a shutdown, so the beans that they use still
+     * work.
+     */
     @Override
     public void stop() {
         running = false;
@@ -254,8 +275,8 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
             TimeUnit.NANOSECONDS.timedJoin(watcher, TimeUnit.NANOSECONDS.convert(timeout));
             if (watcher.isAlive()) {
                 LOG.error(
-                        "{} have not all stopped after {} s, and another node may start the same. regente.stop-timeout sets a"
-                                + " longer time",
+                        "the components {} have not all stopped after {} s, and another node may start them too."
+                                + " To wait longer, raise regente.stop-timeout",
                         names(),
                         timeout.toSeconds());
                 watcher.interrupt();
@@ -267,7 +288,7 @@ final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
         }
     }
 
-    /** Spring does not stop a context whose start has failed. */
+    /** Stops the components after a failed start of the context, in which case Spring does not call {@link #stop}. */
     @Override
     public void destroy() {
         stop();

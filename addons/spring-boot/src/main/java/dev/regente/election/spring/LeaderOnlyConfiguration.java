@@ -36,7 +36,7 @@ public class LeaderOnlyConfiguration {
             ConfigurableBeanFactory beans,
             Environment environment) {
         NodeSettings settings = new NodeSettings(environment);
-        // not from ElectionProperties, which exist only together with an election of the starter
+        // ElectionProperties cannot be used here: that bean exists only if the starter creates the election.
         Duration stopTimeout = settings.stopTimeout();
         Supplier<@Nullable SlotStore> stores = () -> slots(store, database, environment);
         JobGroups groups = new JobGroups(
@@ -63,7 +63,7 @@ public class LeaderOnlyConfiguration {
             return new KubernetesSettings(environment).slots();
         }
         DataSource only = database.find(
-                "the slots of scheduled @LeaderOnly methods need",
+                "recording the runs of scheduled @LeaderOnly methods needs",
                 "mark one as @Primary, set regente.slots, or give a SlotStore bean");
         return only == null ? null : new DatabaseSettings(environment, database).slots();
     }
@@ -83,11 +83,14 @@ public class LeaderOnlyConfiguration {
     LeadershipTransfer regenteTransfer(ObjectProvider<LeaderElection> elections, LeaderOnlyJobs jobs) {
         return target -> elections.getIfUnique() instanceof Election election
                 ? jobs.mainGroup().transfer(election, target)
-                : CompletableFuture.completedFuture(
-                        new HandOffResult(false, null, "this application has no election of the starter"));
+                : CompletableFuture.completedFuture(new HandOffResult(
+                        false,
+                        null,
+                        "leadership cannot be transferred, because this application has no election or only a"
+                                + " fake one"));
     }
 
-    /** Spring calls this only if the application schedules tasks. */
+    /** Connects the jobs to Spring's scheduler. Spring calls the configurer only if scheduling is enabled. */
     @Bean
     SchedulingConfigurer regenteMissedSlots(LeaderOnlyJobs jobs) {
         return jobs::startSchedule;

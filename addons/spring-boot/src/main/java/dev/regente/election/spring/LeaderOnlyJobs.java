@@ -30,8 +30,8 @@ import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /**
- * Runs the {@link LeaderOnly} methods. Before the application stops or gives up the lead, it lets none begin, and keeps the lead until
- * those that run have ended.
+ * Handles every call of a {@link LeaderOnly} method, and runs it only on the leader. At shutdown it stops new runs from
+ * starting, and waits for running ones before the election stops.
  */
 final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
@@ -43,7 +43,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     private final BeanFactory beans;
     private final Duration stopTimeout;
     private final List<LeaderOnlyMethod> methods = new CopyOnWriteArrayList<>();
-    /** The methods of which the log has said that they do nothing on this node. */
+    /** The methods for which a skipped call has been logged. Each is logged only once. */
     private final Set<String> skipped = ConcurrentHashMap.newKeySet();
 
     private volatile boolean isUsed;
@@ -66,7 +66,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         this.stopTimeout = stopTimeout;
     }
 
-    /** Returns the work of the application's election. */
+    /** Returns the group of the application's own election, which has all work without a named group. */
     JobGroup mainGroup() {
         return groups.main();
     }
@@ -80,12 +80,15 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         return method == null || method.group() == null ? mainGroup() : method.group();
     }
 
-    /** Adds the methods of a bean. Those without a schedule need no entry, and a bean without any comes with an empty list. */
+    /**
+     * Registers the scheduled methods of a bean. The list is empty if the bean has only {@link LeaderOnly} methods
+     * without a schedule, which still require an election.
+     */
     void add(List<LeaderOnlyMethod> scheduled) {
         methods.addAll(scheduled);
         isUsed = true;
         if (initialized) {
-            // a bean that is created when it is first used
+            // This is a lazy bean, which was created after the start.
             prepare(scheduled);
         }
     }
@@ -105,7 +108,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
         if (!methods.isEmpty() && !isScheduling()) {
             LOG.warn(
-                    "{} have a schedule, and nothing calls them: add @EnableScheduling to the application",
+                    "{} have a schedule but will never run, because scheduling is not enabled: add"
+                            + " @EnableScheduling to the application",
                     methods.stream().map(LeaderOnlyMethod::name).toList());
         }
     }
@@ -136,7 +140,10 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         methods.forEach(this::schedule);
     }
 
-    /** Whether this is a method with slots, whose runs are observed in place of the scheduler's calls. */
+    /**
+     * Returns whether the method has a {@link ScheduledJob}. Its runs are then observed instead of the scheduler's
+     * calls.
+     */
     private boolean isJob(Class<?> type, Method called) {
         return jobs().stream()
                 .anyMatch(job ->
@@ -156,9 +163,9 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
         method.setReports(new SpringReports(method, registrar, this::springTasks));
         if (method.job() != null) {
-            method.setCheck(new MissedSlots(method, () -> catchUp(method)).schedule(registrar));
+            method.setPollTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
         } else if (method.exclusiveCalls() != null) {
-            method.setCheck(new MissedSlots(method, () -> callAgainIfWaiting(method)).schedule(registrar));
+            method.setPollTask(new CatchUpTask(method, () -> callAgainIfWaiting(method)).schedule(registrar));
         }
     }
 
@@ -172,17 +179,20 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     private void catchUp(LeaderOnlyMethod method) {
         runDue(method);
         method.reports().showLastRun();
-        method.takeFailures().forEach(method.reports()::handle);
+        method.drainFailures().forEach(method.reports()::handle);
     }
 
-    /** Runs the due slots for a call of the scheduler, which then fails as the last of them has. */
+    /**
+     * Runs the due slots for a call of the scheduler. The last failure is thrown to the scheduler if no other advice
+     * could catch it; all others are passed to its error handler.
+     */
     private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
         runDue(method);
         SpringReports reports = method.reports();
         if (reports == null) {
             return;
         }
-        List<Throwable> failures = method.takeFailures();
+        List<Throwable> failures = method.drainFailures();
         Throwable last = failures.isEmpty() || !method.isAdvisedFirst() ? null : failures.remove(failures.size() - 1);
         failures.forEach(reports::handle);
         if (last != null) {
@@ -219,7 +229,7 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         }
         String name = method == null ? LeaderOnlyMethod.defaultName(invocation.getMethod()) : method.name();
         if (!work.begin(name)) {
-            LOG.info("{} does not begin, because this node is about to give up the lead", name);
+            LOG.info("{} is skipped, because this node is about to give up leadership", name);
             return null;
         }
         Instant slot = CurrentSlot.get().orElse(null);
@@ -237,8 +247,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
             if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
                 skipped.add(name);
                 LOG.info(
-                        "{} was called and did nothing, because this node does not lead; further such calls are not logged."
-                                + " In tests, give the application a FakeElection",
+                        "{} was called and did nothing, because this node is not the leader. Further such calls"
+                                + " are not logged. In tests, give the application a FakeElection",
                         name);
             }
         } finally {
@@ -251,14 +261,14 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         return null;
     }
 
-    /** Logs that no node does the work of a call. */
+    /** Warns if a call was skipped while there is no leader, because then no node does its work. */
     private void warnWithoutLeader(String name, @Nullable LeaderElection election) {
         Leadership known = election == null ? null : election.leadership();
         // a mock returns null
         if (known != null && known.leader().isEmpty()) {
             LOG.warn(
-                    "{} was called and did not run, because no node leads now. An application that starts has no leader yet:"
-                            + " for work at that time, listen to LeadershipEvent.Elected",
+                    "{} was called and did not run, because there is no leader at the moment. This is always"
+                            + " so during startup: for work at that time, listen to LeadershipEvent.Elected",
                     name);
         }
     }
@@ -333,8 +343,8 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
     }
 
     /**
-     * Blocks until running work has ended. The asynchronous variant is of no use: Spring waits for it only for a time of its own, and
-     * then goes on to stop the election.
+     * Blocks until running work has ended. The asynchronous {@code stop(Runnable)} would not do: Spring waits for it
+     * only until its own timeout, and then stops the election.
      */
     @Override
     public void stop() {
@@ -346,13 +356,13 @@ final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle
         running = false;
     }
 
-    /** Logs which jobs still run although the lead has ended. */
-    void leadEnded(RevokeReason reason) {
+    /** Warns of jobs that are still running when leadership has ended. */
+    void warnOfRunningJobs(RevokeReason reason) {
         List<String> names = running();
         if (!names.isEmpty() && reason != RevokeReason.RENEWED) {
             LOG.warn(
-                    "lead lost while {} runs: the next leader may run it again before this run ends, if this node falls"
-                            + " silent or the run is not in the store",
+                    "leadership was lost while {} is running. The next leader may start it again before this"
+                            + " run ends, if this node stops sending heartbeats or the job has no lock in a store",
                     String.join(", ", names));
         }
     }

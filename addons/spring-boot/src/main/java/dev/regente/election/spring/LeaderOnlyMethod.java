@@ -24,7 +24,10 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.config.ScheduledTask;
 import org.springframework.util.ReflectionUtils;
 
-/** A {@link LeaderOnly} method of one bean, and its job if it has a schedule with fixed times. */
+/**
+ * One scheduled {@link LeaderOnly} method of one bean. It holds the method's job or lock, calls the method through its
+ * proxies, and knows who is making the current call.
+ */
 final class LeaderOnlyMethod {
     /** The method that {@link #callAgain} calls on this thread. */
     private static final ThreadLocal<LeaderOnlyMethod> CALLED_AGAIN = new ThreadLocal<>();
@@ -33,24 +36,27 @@ final class LeaderOnlyMethod {
     private final Object target;
     private final String beanName;
     private final Method method;
-    /** The same method as the proxy has it, which may know only an interface of the bean. */
+    /** The method as it is called on the proxy, which may implement only an interface of the bean. */
     private final Method proxyMethod;
 
     private final LeaderOnly annotation;
     /** The name for logs and metrics; under it the job stores its slots. */
     private volatile String name;
 
-    /** Held by a slot, or by a run that an administrator asked for: they never run at the same time. */
-    private final Semaphore turn = new Semaphore(1);
-    /** Whether an administrator's run has been accepted and has not ended. */
-    private final AtomicBoolean isRunNow = new AtomicBoolean();
-    /** How many calls of the application run. */
+    /** Held during a scheduled run, or a run from the actuator endpoint, so that the two never overlap. */
+    private final Semaphore runPermit = new Semaphore(1);
+    /** Whether a run from the actuator endpoint has been accepted and has not ended. */
+    private final AtomicBoolean hasManualRun = new AtomicBoolean();
+    /** The number of calls without a slot that are in progress. */
     private final AtomicInteger calls = new AtomicInteger();
 
-    /** Continues the call that the job makes on this thread. Unset while the method runs, because it may call itself. */
+    /**
+     * Set while the job is calling the method on this thread; says how to continue that call. It is unset inside the
+     * method, because the method may call itself.
+     */
     @SuppressWarnings("ThreadLocalUsage") // removed after each call
     private final ThreadLocal<MethodInterceptor> jobCall = new ThreadLocal<>();
-    /** The failures of slots that the scheduler's {@code ErrorHandler} has not got yet. */
+    /** The failures that have not been passed to the scheduler's {@code ErrorHandler} yet. */
     private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
 
     private volatile @Nullable Throwable lastReported;
@@ -58,7 +64,7 @@ final class LeaderOnlyMethod {
     private volatile @Nullable JobGroup group;
     private volatile @Nullable ScheduledJob job;
     private volatile @Nullable ExclusiveCalls exclusiveCalls;
-    private volatile @Nullable ScheduledTask check;
+    private volatile @Nullable ScheduledTask pollTask;
 
     LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
         this.proxy = proxy;
@@ -119,7 +125,7 @@ final class LeaderOnlyMethod {
         name = newName;
     }
 
-    /** Returns null until all beans exist. */
+    /** Returns the method's group, or null until all beans exist. */
     @Nullable
     JobGroup group() {
         return group;
@@ -138,7 +144,7 @@ final class LeaderOnlyMethod {
         job = newJob;
     }
 
-    /** Returns null if the method has a job, or its calls are not kept apart. */
+    /** Returns the lock around the method's calls, or null if it has a job instead or needs no lock. */
     @Nullable
     ExclusiveCalls exclusiveCalls() {
         return exclusiveCalls;
@@ -148,12 +154,13 @@ final class LeaderOnlyMethod {
         exclusiveCalls = calls;
     }
 
-    /** Returns null unless the application schedules. */
+    /** Returns the reporter for the method's runs, or null if scheduling is not enabled. */
     @Nullable
     SpringReports reports() {
         return reports;
     }
 
+    /** Returns whether this exception is passed to the scheduler's {@code ErrorHandler}, which logs it. */
     @SuppressWarnings("ReferenceEquality")
     boolean isReportedToSpring(Throwable failure) {
         return failure == lastReported;
@@ -164,7 +171,7 @@ final class LeaderOnlyMethod {
     }
 
     /** Returns and forgets the failures of slots since the last call, the oldest first. */
-    List<Throwable> takeFailures() {
+    List<Throwable> drainFailures() {
         List<Throwable> failures = new ArrayList<>();
         for (Throwable failure; (failure = unhandled.poll()) != null; ) {
             failures.add(failure);
@@ -172,28 +179,34 @@ final class LeaderOnlyMethod {
         return failures;
     }
 
-    /** Whether an exception of the advice of {@link LeaderOnly} goes straight to the caller, and no other advice could repeat the call. */
+    /**
+     * Returns whether the {@link LeaderOnly} advice is the outermost one. Its exceptions then go straight to the
+     * caller, and no other advice can retry the call.
+     */
     boolean isAdvisedFirst() {
         return proxy instanceof Advised advised
                 && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.Redirection;
     }
 
-    /** Sets the task that looks for missed slots. */
-    void setCheck(@Nullable ScheduledTask task) {
-        check = task;
+    /** Sets the periodic task that catches up missed runs. */
+    void setPollTask(@Nullable ScheduledTask task) {
+        pollTask = task;
     }
 
-    /** Ends the task that looks for missed slots. */
+    /** Cancels the periodic task that catches up missed runs. */
     void cancel(boolean interruptsRun) {
-        ScheduledTask task = check;
+        ScheduledTask task = pollTask;
         if (task != null) {
             task.cancel(interruptsRun);
         }
     }
 
-    /** Does the work of a slot, which is {@link #callForJob} or a transaction around it. */
+    /**
+     * Runs the work of a slot with {@link CurrentSlot} and {@link CurrentToken} set. The work is {@link #callForJob},
+     * or a transaction around it.
+     */
     void runSlot(Instant slot, long token, Callable<?> work) throws Exception {
-        turn.acquire();
+        runPermit.acquire();
         long outerToken = CurrentToken.set(token);
         CurrentSlot.set(slot);
         try {
@@ -201,7 +214,7 @@ final class LeaderOnlyMethod {
         } finally {
             CurrentSlot.set(null);
             CurrentToken.set(outerToken);
-            turn.release();
+            runPermit.release();
         }
     }
 
@@ -248,7 +261,10 @@ final class LeaderOnlyMethod {
         }
     }
 
-    /** Makes the call of a method without slots. Spring reports its own calls, but not those of {@link #callAgain}. */
+    /**
+     * Proceeds with a call that has no slot. A retry by {@link #callAgain} is reported here, because Spring reports
+     * only its own calls.
+     */
     void runWithoutSlot(MethodInvocation call) throws Throwable {
         SpringReports spring = reports;
         if (spring == null || CALLED_AGAIN.get() != this) {
@@ -276,38 +292,41 @@ final class LeaderOnlyMethod {
 
     /** Whether a slot or a call runs on this node. */
     boolean isRunning() {
-        return calls.get() > 0 || turn.availablePermits() == 0;
+        return calls.get() > 0 || runPermit.availablePermits() == 0;
     }
 
     /**
-     * Calls the method once as the application would, on a thread of the executor. Returns false and does nothing if the method runs on
-     * this node, or waits for such a thread.
+     * Calls the method once as the application would, on a thread of the executor. Returns false and does nothing if
+     * the method runs on this node, or waits for such a thread.
      */
     boolean runNow(Executor executor) {
-        if (isRunning() || !isRunNow.compareAndSet(false, true)) {
+        if (isRunning() || !hasManualRun.compareAndSet(false, true)) {
             return false;
         }
         try {
-            executor.execute(this::runInTurn);
+            executor.execute(this::runManually);
             return true;
         } catch (RejectedExecutionException e) {
-            isRunNow.set(false);
+            hasManualRun.set(false);
             throw e;
         }
     }
 
-    private void runInTurn() {
+    private void runManually() {
         // a slot that began meanwhile ends first
-        turn.acquireUninterruptibly();
+        runPermit.acquireUninterruptibly();
         try {
             ReflectionUtils.invokeMethod(proxyMethod, proxy);
         } finally {
-            turn.release();
-            isRunNow.set(false);
+            runPermit.release();
+            hasManualRun.set(false);
         }
     }
 
-    /** Whether the present call comes from {@link #callForJob}, perhaps repeated by advice such as that of {@code @Retryable}. */
+    /**
+     * Whether the present call comes from {@link #callForJob}, perhaps repeated by advice such as that of
+     * {@code @Retryable}.
+     */
     boolean isCalledByJob() {
         return jobCall.get() != null;
     }

@@ -42,11 +42,11 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
     @SuppressWarnings("serial")
     private final ConfigurableBeanFactory beans;
 
-    /** The beans with scheduled methods, and their proxies. */
+    /** The proxy of each bean that has scheduled methods. */
     @SuppressWarnings("serial")
     private final Map<Object, Object> scheduled = Collections.synchronizedMap(new IdentityHashMap<>());
 
-    /** The advice of {@link LeaderOnly}. */
+    /** The advice that intercepts {@link LeaderOnly} methods. */
     record Redirection(ObjectProvider<LeaderOnlyJobs> jobs) implements MethodInterceptor {
         @Override
         public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
@@ -89,7 +89,7 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
                 (Method method) -> createsComponent(method)
                         ? null
                         : AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class));
-        methods.forEach((method, annotation) -> check(type, method, annotation));
+        methods.forEach((method, annotation) -> validate(type, method, annotation));
         if (!methods.isEmpty()) {
             Object target = AopProxyUtils.getSingletonTarget(bean);
             Object called = target == null ? bean : target;
@@ -107,12 +107,12 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         return proxy;
     }
 
-    /** On a {@link Bean} method the annotation marks the bean. */
+    /** Returns whether this is a {@link Bean} method. The annotation then marks the bean, not the method. */
     private static boolean createsComponent(Method method) {
         return AnnotatedElementUtils.hasAnnotation(method, Bean.class);
     }
 
-    private static void check(Class<?> type, Method method, LeaderOnly annotation) {
+    private static void validate(Class<?> type, Method method, LeaderOnly annotation) {
         ListenerContainer.warnIfListener(type, method);
         if (!annotation.group().isEmpty() && SpringSchedule.annotations(method).isEmpty()) {
             throw new IllegalStateException(type.getSimpleName() + "." + method.getName()
@@ -122,13 +122,13 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
             throw ExactlyOnceRules.noSlots(type.getSimpleName() + "." + method.getName());
         }
         if (method.getReturnType() != void.class) {
-            throw new IllegalStateException("@LeaderOnly is for methods that return nothing, and "
+            throw new IllegalStateException("a @LeaderOnly method must return void, but "
                     + type.getSimpleName() + "." + method.getName() + " returns "
                     + method.getReturnType().getSimpleName());
         }
         if ((method.getModifiers() & (Modifier.PRIVATE | Modifier.FINAL | Modifier.STATIC)) != 0) {
             throw new IllegalStateException("calls of " + type.getSimpleName() + "." + method.getName()
-                    + " cannot be intercepted: a @LeaderOnly method is neither private nor final nor static");
+                    + " cannot be intercepted: a @LeaderOnly method must not be private, final or static");
         }
         boolean isPackagePrivate = (method.getModifiers() & (Modifier.PUBLIC | Modifier.PROTECTED)) == 0;
         Class<?> parent = method.getDeclaringClass();
@@ -147,7 +147,8 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
         }
         LeaderOnlyJobs all = jobs.getObject();
         if (all.isRunning() && beans instanceof AbstractBeanFactory factory) {
-            // Spring has the tasks under the proxy, and does not find them when it destroys the bean
+            // Spring has registered the tasks under the proxy, so it does not find them when it destroys the bean
+            // itself.
             factory.getBeanPostProcessors().stream()
                     .filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
                     .forEach(it ->
@@ -156,19 +157,22 @@ final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProcessor
             if (scheduler != null
                     && beans.containsBean(beanName)
                     && "refresh".equals(beans.getMergedBeanDefinition(beanName).getScope())) {
-                createAgain(beanName, scheduler, Instant.now());
+                scheduleRecreation(beanName, scheduler, Instant.now());
             }
         }
         all.remove(bean);
     }
 
-    /** A refreshed bean is created at its next use, and nothing else may use a job. The scheduler logs each failure. */
-    private void createAgain(String beanName, TaskScheduler scheduler, Instant time) {
+    /**
+     * Recreates a refreshed bean. Spring would wait for the bean's next use, which may never come if it only has jobs.
+     * The scheduler logs each failure.
+     */
+    private void scheduleRecreation(String beanName, TaskScheduler scheduler, Instant time) {
         Runnable create = () -> {
             try {
                 beans.getBean(beanName);
             } catch (BeansException e) {
-                createAgain(beanName, scheduler, Instant.now().plusSeconds(RETRY_SECONDS));
+                scheduleRecreation(beanName, scheduler, Instant.now().plusSeconds(RETRY_SECONDS));
                 throw e;
             }
         };

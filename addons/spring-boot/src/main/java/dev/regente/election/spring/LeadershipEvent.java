@@ -5,7 +5,7 @@ import dev.regente.election.Leadership;
 import dev.regente.election.RevokeReason;
 
 /**
- * Changes of the leadership, as events of the application:
+ * A change of leadership, published as a Spring application event:
  *
  * <pre>{@code
  * @EventListener
@@ -22,6 +22,6 @@ public sealed interface LeadershipEvent {
     /** A leadership of this node has ended. Follows the {@link Elected} event of that leadership. */
     record Revoked(Lead lead, RevokeReason reason) implements LeadershipEvent {}
 
-    /** This node knows another leader, or none. */
+    /** This node has learned of a new leader, or no longer knows one. */
     record LeaderChanged(Leadership leadership) implements LeadershipEvent {}
 }

@@ -9,10 +9,13 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.event.ContextClosedEvent;
 
-/** Publishes the callbacks of the election as {@link LeadershipEvent}s, with exactly one {@code Revoked} for each {@code Elected}. */
+/**
+ * Publishes the callbacks of the election as {@link LeadershipEvent}s, with exactly one {@code Revoked} for each
+ * {@code Elected}.
+ */
 final class LeadershipEvents implements ApplicationListener<ContextClosedEvent> {
     private final ApplicationContext context;
-    /** The leadership whose {@code Revoked} is owed. */
+    /** The leadership for which {@code Elected} has been published and {@code Revoked} has not. */
     private final AtomicReference<@Nullable Lead> announced = new AtomicReference<>();
 
     private volatile @Nullable Thread callbackThread;
@@ -22,19 +25,19 @@ final class LeadershipEvents implements ApplicationListener<ContextClosedEvent> 
         this.context = context;
     }
 
-    void elected(Lead lead) {
+    void publishElected(Lead lead) {
         callbackThread = Thread.currentThread();
         announced.set(lead);
         context.publishEvent(new LeadershipEvent.Elected(lead));
     }
 
-    void revoked(Lead lead, RevokeReason reason) {
+    void publishRevoked(Lead lead, RevokeReason reason) {
         if (announced.compareAndSet(lead, null)) {
             context.publishEvent(new LeadershipEvent.Revoked(lead, reason));
         }
     }
 
-    void leaderChanged(Leadership now) {
+    void publishLeaderChanged(Leadership now) {
         context.publishEvent(new LeadershipEvent.LeaderChanged(now));
     }
 
@@ -44,13 +47,13 @@ final class LeadershipEvents implements ApplicationListener<ContextClosedEvent> 
     }
 
     /**
-     * Called when the election has stopped. If a listener is closing the context, {@code onRevoked} would run only after all beans are
-     * gone, so its event is published now, inside that call of {@code close}.
+     * Called when the election has stopped. If a listener is closing the context, {@code onRevoked} would run only
+     * after all beans are gone, so its event is published now, inside that call of {@code close}.
      */
-    void stopped() {
+    void onElectionStopped() {
         Lead lead = announced.get();
         if (closing && lead != null && Thread.currentThread() == callbackThread) {
-            revoked(lead, RevokeReason.CLOSED);
+            publishRevoked(lead, RevokeReason.CLOSED);
         }
     }
 }

@@ -4,14 +4,14 @@ import dev.regente.election.HandOffResult;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * A bean that transfers the leadership gracefully. {@link dev.regente.election.Election#handOff} does not wait for {@link LeaderOnly}
- * work: for that it is a loss.
+ * A bean that transfers leadership gracefully. Use it instead of {@link dev.regente.election.Election#handOff}, which
+ * does not wait for {@link LeaderOnly} work, so that the next leader may start that work while it still runs here.
  */
 public interface LeadershipTransfer {
     /**
-     * Blocks until components have stopped and running methods have ended, and then transfers the leadership. If that takes longer than
-     * {@code regente.stop-timeout}, or the election refuses, this node goes on leading and starts its components again. Do not call it on
-     * a thread that a component waits for when it stops.
+     * Blocks until components have stopped and running methods have ended, and then transfers the leadership. If that
+     * takes longer than {@code regente.stop-timeout}, or the election refuses, this node goes on leading and starts its
+     * components again. Do not call it on a thread that a component waits for when it stops.
      *
      * @param target the number of the next leader, or 0 for the best follower
      * @return the result; a refusal is a result with its reason

@@ -18,12 +18,16 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A message listener container of JMS, Kafka or RabbitMQ that counts as running until its last handler has returned. The three libraries
- * share no type, and the application has its own versions of them, so their public methods are called by name.
+ * Adapts a message listener container of JMS, Kafka or RabbitMQ, so that it counts as running until its last handler
+ * has returned. The three libraries share no type, and the application brings its own versions of them, so their
+ * methods are called by reflection.
  */
 final class ListenerContainer implements SmartLifecycle, ApplicationListener<ApplicationEvent> {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
-    /** The reasons of Kafka's {@code ConsumerStoppedEvent} for which neither the application nor an error handler is responsible. */
+    /**
+     * The reasons of Kafka's {@code ConsumerStoppedEvent} for which neither the application nor an error handler is
+     * responsible.
+     */
     private static final Set<String> FATAL_REASONS = Set.of("AUTH", "ERROR", "FENCED", "NO_OFFSET");
 
     private final String id;
@@ -44,7 +48,10 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
                 .toList();
     }
 
-    /** Warns of a {@link LeaderOnly} method that receives messages. It is no error: each instance may have its own subscription. */
+    /**
+     * Warns of a {@link LeaderOnly} method that receives messages, because followers would drop them. This is not an
+     * error, since each instance may have its own subscription.
+     */
     static void warnIfListener(Class<?> type, Method method) {
         if (MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream()
                 .anyMatch(each -> each.getType().getSimpleName().matches("(Jms|Kafka|Rabbit)(Listener|Handler)s?"))) {
@@ -62,8 +69,9 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
     }
 
     /**
-     * Whether this container runs together with another one, because it reads one of its Kafka retry or dead-letter topics. One that the
-     * application has switched off separately, with {@code autoStartDltHandler}, does not.
+     * Returns whether this container must run together with the given one, because it reads one of that listener's
+     * Kafka retry or dead-letter topics. A container that the application has switched off with
+     * {@code autoStartDltHandler} does not.
      */
     boolean runsWith(ListenerContainer main) {
         return main.id.equals(call(container, "getMainListenerId"))
@@ -78,12 +86,12 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
                     "the listener container '" + id + "' would start on every node",
                     "switch off autoStartup in its factory");
         }
-        // After 5 s RabbitMQ's container would requeue the message and report its stop. It adds this time to the
-        // clock's.
+        // By default RabbitMQ's container requeues the message and reports its stop after 5 s. It adds this timeout to
+        // the current time, so the value must not overflow.
         call(container, "setShutdownTimeout", Long.MAX_VALUE / 2);
         // Kafka's container would first handle the rest of its last poll, which has up to 500 records.
         call(call(container, "getContainerProperties"), "setStopImmediate", true);
-        RefusedMessages.keepIn(id, container);
+        MessageRequeuing.configure(id, container);
     }
 
     @Override
@@ -101,9 +109,12 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
         }
     }
 
-    /** Returns the fatal error for which the container has stopped, or null. It is reported after the stop. */
+    /**
+     * Returns the fatal error that has stopped the container, or null. A container may report the error only after it
+     * has stopped. If the container is running again, the error is cleared.
+     */
     @Nullable
-    String fatalError() {
+    String pollFatalError() {
         String reported = fatalError.get();
         if (container.isRunning()) {
             // the application has started the container again, and may later stop it on purpose
@@ -137,7 +148,8 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
             whenIdle(onEnd);
         } else {
             container.stop(() -> whenIdle(onEnd));
-            // neither does RabbitMQ's direct container, and only this field of it says so
+            // RabbitMQ's direct container does not call back in that case either, and only its field "started" reveals
+            // it.
             boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
             DirectFieldAccessor fields = new DirectFieldAccessor(container);
             if (isDirect
@@ -171,7 +183,10 @@ final class ListenerContainer implements SmartLifecycle, ApplicationListener<App
         return container.getPhase();
     }
 
-    /** Calls the only method of this name. Returns null if the target has none. */
+    /**
+     * Calls a method by reflection; the name must not be overloaded. Returns null if the target is null or has no such
+     * method.
+     */
     static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
         Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null);
         if (method == null) {

@@ -11,14 +11,18 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.core.env.Environment;
 
-/** Settings that Spring Boot would read otherwise than meant. */
+/**
+ * Reads {@code regente.*} properties directly from the environment. This is needed where the {@link ElectionProperties}
+ * bean does not exist, where a default depends on other properties, and where Spring Boot's conversion would give the
+ * wrong value.
+ */
 record NodeSettings(Environment environment) {
 
     /**
-     * Returns a directory or file as the property says. Spring Boot would take {@code data} for the directory of that name on the class
-     * path, if there is one.
+     * Returns the path that a property names in the file system. Spring Boot would resolve a name such as {@code data}
+     * to a directory on the class path, if there is one.
      *
-     * @param bound what Spring Boot made of the property
+     * @param bound the value as Spring Boot has bound it
      */
     @Nullable
     Path path(String property, @Nullable Path bound) {
@@ -76,8 +80,8 @@ record NodeSettings(Environment environment) {
     }
 
     /**
-     * Returns the name of the cluster. Applications that share a database need names of their own, or they would take part in one
-     * election.
+     * Returns the name of the cluster. Applications that share a database need names of their own, or they would take
+     * part in one election.
      */
     String cluster() {
         String given = environment.getProperty("regente.cluster");
@@ -95,14 +99,20 @@ record NodeSettings(Environment environment) {
         return application;
     }
 
-    /** Returns a file that exists, which may be on the class path. */
+    /**
+     * Returns the file that a property names: in the file system if it exists there, otherwise as Spring Boot has bound
+     * it, which may be on the class path.
+     */
     @Nullable
     Path file(String property, @Nullable Path bound) {
         Path path = path(property, bound);
         return path != null && !Files.exists(path) ? bound : path;
     }
 
-    /** Returns the number of this node: if no property has it, that of the peer whose host has the name of this machine or pod. */
+    /**
+     * Returns the number of this node: {@code regente.node}, or else the number of the peer whose host is this machine
+     * or pod, or else 1.
+     */
     String node() {
         String host = environment.getProperty("HOSTNAME", "");
         String given = environment.getProperty("regente.node");

@@ -12,11 +12,14 @@ import org.springframework.scheduling.support.DefaultScheduledTaskObservationCon
 import org.springframework.scheduling.support.ScheduledTaskObservationContext;
 import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 
-/** Spring's observation {@code tasks.scheduled.execution}, once for each run of a job. Needs Spring 6.1. */
+/**
+ * Records Spring's observation {@code tasks.scheduled.execution} once for each actual run of a job, instead of once for
+ * each call of the scheduler. Needs Spring 6.1.
+ */
 final class RunObservations {
     private RunObservations() {}
 
-    /** Tells the observation of a run from that of a call by the scheduler. */
+    /** Marks the observation of an actual run, to distinguish it from that of a scheduler's call. */
     private static final class RunContext extends ScheduledTaskObservationContext {
         RunContext(LeaderOnlyMethod method) {
             super(method.target(), method.method());

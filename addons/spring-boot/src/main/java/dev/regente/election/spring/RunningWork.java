@@ -8,20 +8,26 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The {@link LeaderOnly} work that runs at this moment. Before this node gives up the leadership, none begins, and what runs ends. */
+/**
+ * Tracks the {@link LeaderOnly} work that is running in one group. Before a graceful shutdown or leadership transfer,
+ * it lets the caller pause new work and wait for running work to end. Thread-safe.
+ */
 final class RunningWork {
-    private static final long LOOK_AGAIN_NANOS = 500_000_000;
+    private static final long RECHECK_NANOS = 500_000_000;
 
     private final List<Work> works = new ArrayList<>();
     private boolean stopping;
-    /** How many hand-overs wait for the end of the work, or for the answer of the election. */
-    private int handOvers;
-    /** A lead that this node gives up, or null. */
-    private @Nullable Lead lastLead;
+    /** The number of leadership transfers that are waiting for work to end, or for the election's answer. */
+    private int pendingTransfers;
+    /** The leadership that this node is giving up, or null. */
+    private @Nullable Lead endingLead;
 
     private record Work(String name, Thread thread) {}
 
-    /** Begins work on this thread. Returns false if none may begin, unless this thread does other work already. */
+    /**
+     * Registers work on this thread. Returns false if new work is paused; work that is nested in other work is always
+     * allowed.
+     */
     synchronized boolean begin(String name) {
         if (isPaused() && !isOnThisThread()) {
             return false;
@@ -30,7 +36,7 @@ final class RunningWork {
         return true;
     }
 
-    /** Ends the work of this thread that began last. */
+    /** Unregisters the innermost work of this thread. */
     synchronized void end() {
         for (int i = works.size() - 1; i >= 0; i--) {
             if (works.get(i).thread() == Thread.currentThread()) {
@@ -41,31 +47,31 @@ final class RunningWork {
         notifyAll();
     }
 
-    /** Whether this thread does such work. */
+    /** Returns whether the current thread has registered work. */
     synchronized boolean isOnThisThread() {
         return works.stream().anyMatch(work -> work.thread() == Thread.currentThread());
     }
 
-    /** Whether no work may begin, because this node is about to give up the lead. */
+    /** Returns whether new work is paused, because this node is about to give up leadership. */
     synchronized boolean isPaused() {
-        return stopping || handOvers > 0 || (lastLead != null && lastLead.isValid());
+        return stopping || pendingTransfers > 0 || (endingLead != null && endingLead.isValid());
     }
 
-    /** Lets no more work begin until {@link #endHandOver}. */
-    synchronized void beginHandOver() {
-        handOvers++;
+    /** Pauses new work until {@link #endTransfer}. */
+    synchronized void beginTransfer() {
+        pendingTransfers++;
     }
 
-    synchronized void endHandOver() {
-        handOvers--;
+    synchronized void endTransfer() {
+        pendingTransfers--;
     }
 
-    /** Lets no more work begin in this lead. */
-    synchronized void endWith(Lead lead) {
-        lastLead = lead;
+    /** Pauses new work for the rest of this leadership. */
+    synchronized void pauseForRestOf(Lead lead) {
+        endingLead = lead;
     }
 
-    /** Lets no more work begin. */
+    /** Pauses new work until {@link #start}. */
     synchronized void stop() {
         stopping = true;
     }
@@ -75,7 +81,10 @@ final class RunningWork {
         stopping = false;
     }
 
-    /** Returns the names of the work to wait for: not that which itself stops the application. */
+    /**
+     * Returns the names of the running work, excluding the job that triggered the shutdown: waiting for it would
+     * deadlock.
+     */
     synchronized List<String> names() {
         return works.stream()
                 .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
@@ -84,7 +93,7 @@ final class RunningWork {
                 .toList();
     }
 
-    /** Whether a thread has called {@link System#exit}, which does not return, and waits for the end of the application. */
+    /** Returns whether a thread is blocked in {@link System#exit}, which waits for the shutdown hooks. */
     private static boolean isInExit(Thread thread) {
         return Arrays.stream(thread.getStackTrace())
                 .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
@@ -95,9 +104,9 @@ final class RunningWork {
         try {
             long left = TimeUnit.NANOSECONDS.convert(atMost);
             while (left > 0 && !names().isEmpty()) {
-                // looks again now and then, since a thread may call System.exit meanwhile
+                // Wake up periodically, because a thread that calls System.exit sends no notification.
                 long before = System.nanoTime();
-                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, LOOK_AGAIN_NANOS));
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK_NANOS));
                 left -= System.nanoTime() - before;
             }
         } catch (InterruptedException e) {

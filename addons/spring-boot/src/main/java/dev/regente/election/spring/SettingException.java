@@ -1,6 +1,9 @@
 package dev.regente.election.spring;
 
-/** Thrown at the start if a setting or a bean of the application is missing. */
+/**
+ * Thrown at startup if a setting or a bean is missing or wrong. It keeps the problem and the remedy apart, for Spring
+ * Boot's failure report.
+ */
 final class SettingException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
@@ -13,10 +16,10 @@ final class SettingException extends IllegalStateException {
         this.remedy = remedy;
     }
 
-    /** Returns the refusal of work that would run on all nodes. */
+    /** Returns the exception for leader-only work in an application that has no election. */
     static SettingException noElection(String work) {
         return new SettingException(
-                "there are " + work + " and no election",
+                "the application has " + work + ", but no election",
                 "set regente.database=true or regente.peers, or give a LeaderElection bean, such as a FakeElection in tests");
     }
 

@@ -16,21 +16,22 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Separates jobs whose names the database cannot tell apart, as MySQL by default does with {@code Report} and {@code report}. They would
- * share their rows, and each slot would run only one of them.
+ * Separates jobs whose names the database cannot tell apart, as MySQL by default does with {@code Report} and
+ * {@code report}. They would share their rows, and each slot would run only one of them.
  */
 final class SimilarNames {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
-    /** Leaves room for a hash. */
-    private static final int LONGEST = SlotStore.LONGEST_NAME - 10;
+    /** The longest prefix of a name that leaves room for a hash. */
+    private static final int MAX_PREFIX_LENGTH = SlotStore.LONGEST_NAME - 10;
 
     private SimilarNames() {}
 
     /**
-     * Adds a hash to each name that an existing job has taken, or a new one that sorts before it. Asks the database only about similar
-     * names. Returns the names that were replaced.
+     * Renames each added job whose name collides in the database with that of an existing job, or of an added job that
+     * sorts before it. The new name has a hash appended. The database is asked only about names that differ in case or
+     * accents. Returns the former names of the renamed jobs.
      */
-    static Map<LeaderOnlyMethod, String> separate(
+    static Map<LeaderOnlyMethod, String> renameCollisions(
             Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, JdbcSlots slots) {
         Collator collator = Collator.getInstance(Locale.ROOT);
         collator.setStrength(Collator.PRIMARY);
@@ -44,7 +45,7 @@ final class SimilarNames {
             for (LeaderOnlyMethod other : earlier) {
                 if (!replaced.containsKey(method)
                         && collator.equals(other.name(), name)
-                        && isSameIn(slots, other.name(), name)) {
+                        && probeForCollision(slots, other.name(), name)) {
                     String fault =
                             "the database cannot tell the job names '" + other.name() + "' and '" + name + "' apart";
                     String remedy = "give the newer job a name that differs in more than case or accents";
@@ -53,7 +54,7 @@ final class SimilarNames {
                                 method.annotation().exactlyOnce() ? name : other.name(), fault, remedy);
                     }
                     replaced.put(method, name);
-                    method.setName(cut(name) + "~" + Integer.toHexString(name.hashCode()));
+                    method.setName(truncate(name) + "~" + Integer.toHexString(name.hashCode()));
                     LOG.warn(
                             "{}, so the second is stored as '{}' and may miss a run at a failover: {}",
                             fault,
@@ -66,21 +67,23 @@ final class SimilarNames {
         return replaced;
     }
 
-    private static boolean isSameIn(JdbcSlots slots, String first, String second) {
+    private static boolean probeForCollision(JdbcSlots slots, String first, String second) {
         String probe = "/" + Integer.toHexString((first + second).hashCode());
         try {
-            if (slots.read(cut(first) + probe).isEmpty()) {
-                slots.replace(cut(first) + probe, null, new Slot(Instant.EPOCH, 0, true));
+            if (slots.read(truncate(first) + probe).isEmpty()) {
+                slots.replace(truncate(first) + probe, null, new Slot(Instant.EPOCH, 0, true));
             }
-            return !cut(first).equals(cut(second))
-                    && slots.read(cut(second) + probe).isPresent();
+            return !truncate(first).equals(truncate(second))
+                    && slots.read(truncate(second) + probe).isPresent();
         } catch (SQLException e) {
             throw new IllegalStateException(
-                    "the database cannot say now whether the job names '" + first + "' and '" + second + "' differ", e);
+                    "could not check in the database whether the job names '" + first + "' and '" + second
+                            + "' collide",
+                    e);
         }
     }
 
-    private static String cut(String name) {
-        return name.substring(0, Math.min(name.length(), LONGEST));
+    private static String truncate(String name) {
+        return name.substring(0, Math.min(name.length(), MAX_PREFIX_LENGTH));
     }
 }

@@ -34,22 +34,28 @@ import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.StringUtils;
 
-/** Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's manager, which also marks the slot as done. */
+/**
+ * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's manager, which also marks the slot
+ * as done.
+ */
 final class SlotTransaction implements ScheduledJob.CommittingWork {
-    /** The timeout of a transaction that waits for the next attempt. It is longer than any pause, and all drivers accept it. */
+    /**
+     * The timeout of a transaction that waits for the next attempt. It is longer than any pause, and all drivers accept
+     * it.
+     */
     private static final int WAITING_TIMEOUT_SECONDS = 24 * 60 * 60;
 
     private final LeaderOnlyMethod method;
     private final PlatformTransactionManager manager;
     private final TransactionDefinition definition;
-    /** As the manager knows it, and binds its connections. */
+    /** The manager's own {@code DataSource} object, which is the key under which it binds connections to threads. */
     private final DataSource database;
 
-    /** Fails unless the method's writes and its slot can be committed together. */
+    /** Creates the work of a job. Fails startup unless the method's writes and its slot can be committed together. */
     SlotTransaction(LeaderOnlyMethod method, JdbcSlots slots, BeanFactory beans) {
         this.method = method;
-        this.manager = managerIn(beans);
-        this.definition = definitionIn(beans);
+        this.manager = findManager(beans);
+        this.definition = findDefinition(beans);
         // the managers of JDBC, JPA and Hibernate have this property, and no common type
         BeanWrapper properties = new BeanWrapperImpl(manager);
         if (!(properties.isReadableProperty("dataSource")
@@ -58,18 +64,19 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
             throw refusal(
                     method.name(),
                     "the transaction manager " + manager.getClass().getSimpleName()
-                            + " is not one of the DataSource that stores the slots",
+                            + " does not manage the DataSource in which runs are recorded",
                     "mark a JDBC or JPA transaction manager of that DataSource as @Primary");
         } else if (ApplicationDatabase.isRouting(own)) {
             throw refusal(
                     method.name(),
-                    "the DataSource is a routing one, so its writes and its slot may lie in different databases",
+                    "the DataSource is a routing one, so the job's writes and the record of its run may go to"
+                            + " different databases",
                     "mark a DataSource that does not route, and its transaction manager, as @Primary");
         }
         this.database = own;
     }
 
-    private PlatformTransactionManager managerIn(BeanFactory beans) {
+    private PlatformTransactionManager findManager(BeanFactory beans) {
         TransactionManagementConfigurer configurer =
                 beans.getBeanProvider(TransactionManagementConfigurer.class).getIfUnique();
         TransactionManager usual = configurer == null
@@ -85,7 +92,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
     }
 
     /** Returns what {@code @Transactional} says on the method or its class. */
-    private TransactionDefinition definitionIn(BeanFactory beans) {
+    private TransactionDefinition findDefinition(BeanFactory beans) {
         TransactionAttribute declared = beans.getBeanProvider(TransactionAttributeSource.class).stream()
                 .map(source -> source.getTransactionAttribute(
                         method.method(), method.target().getClass()))
@@ -98,13 +105,13 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         String qualifier = declared.getQualifier();
         String why = null;
         if (declared.isReadOnly()) {
-            why = "is read-only, and cannot mark the slot";
+            why = "is read-only, so the run cannot be recorded in it";
         } else if (declared.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRED) {
-            why = "has another propagation than REQUIRED";
+            why = "has a propagation other than REQUIRED";
         } else if (StringUtils.hasText(qualifier)
                 && BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, TransactionManager.class, qualifier)
                         != manager) {
-            why = "names another transaction manager than the application's usual one, " + qualifier;
+            why = "names a transaction manager other than the application's default one: " + qualifier;
         }
         if (why != null) {
             throw refusal(method.name(), "its @Transactional " + why, "give the method a plain @Transactional");
@@ -131,8 +138,12 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
                 : definition.getTimeout();
     }
 
-    /** The pause before an attempt must not use up its timeout, and Hibernate has a deadline of its own that cannot be moved later. */
-    private TransactionDefinition waitingDefinition() {
+    /**
+     * Returns the definition of a transaction that begins before the delay of a retry. That delay must not use up the
+     * timeout, and Hibernate's own deadline cannot be extended later. So the transaction begins with a long timeout,
+     * which {@link #restartTimeout} shortens.
+     */
+    private TransactionDefinition definitionForRetry() {
         DefaultTransactionDefinition waiting = new DefaultTransactionDefinition(definition);
         if (timeoutSeconds() != TransactionDefinition.TIMEOUT_DEFAULT) {
             waiting.setTimeout(WAITING_TIMEOUT_SECONDS);
@@ -140,7 +151,10 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         return waiting;
     }
 
-    /** Lets the timeout of the current transaction count from now. A new transaction would lose what advice has written in this one. */
+    /**
+     * Restarts the timeout of the current transaction. Beginning a new transaction instead would lose what advice has
+     * written in this one.
+     */
     private void restartTimeout() {
         if (timeoutSeconds() == TransactionDefinition.TIMEOUT_DEFAULT) {
             return;
@@ -154,8 +168,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
     }
 
     /**
-     * The transactions of one slot. Advice of the application may call the method several times, so a failed call is rolled back at once,
-     * and a new transaction begins for whatever that advice does next.
+     * The transactions of one slot. Advice such as {@code @Retryable} may call the method several times, so a failed
+     * call is rolled back at once, and a new transaction begins for whatever that advice does next.
      */
     private final class Attempts {
         private final OpenSlot slot;
@@ -163,7 +177,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
         /** Null between two transactions. */
         private @Nullable TransactionStatus status;
         /** Why no transaction could follow a failed attempt, or null. */
-        private @Nullable Exception obstacle;
+        private @Nullable Exception retryBlocker;
 
         Attempts(OpenSlot slot) {
             this.slot = slot;
@@ -175,7 +189,8 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
                 begin(definition);
                 method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::attempt));
                 checkMayContinue();
-                // registered after those of the method, so that the row of the slot is locked for the shortest time
+                // This is registered after the method's own callbacks, so that the slot's row is locked as briefly as
+                // possible.
                 TransactionSynchronizationManager.registerSynchronization(new MarkDone(slot, connection(), status));
             } catch (Throwable e) {
                 try {
@@ -198,9 +213,9 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
                 try {
                     rollBack();
                     slot.checkRolledBack();
-                    begin(waitingDefinition());
+                    begin(definitionForRetry());
                 } catch (SQLException | RuntimeException alsoFailed) {
-                    obstacle = alsoFailed;
+                    retryBlocker = alsoFailed;
                 }
                 throw e;
             }
@@ -208,11 +223,11 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
 
         private void checkMayContinue() throws Exception {
             if (!thread.equals(Thread.currentThread())) {
-                throw new IllegalStateException(
-                        "advice has moved " + method.name()
-                                + " to another thread, where it would run outside the transaction of its slot: remove that advice");
-            } else if (obstacle != null) {
-                throw obstacle;
+                throw new IllegalStateException("AOP advice has moved " + method.name()
+                        + " to another thread, where it would run outside its exactly-once transaction: remove that"
+                        + " advice");
+            } else if (retryBlocker != null) {
+                throw retryBlocker;
             }
         }
 
@@ -247,7 +262,7 @@ final class SlotTransaction implements ScheduledJob.CommittingWork {
             try {
                 slot.markDone(connection);
             } catch (SQLException e) {
-                throw new UncategorizedSQLException("marking the slot as done", null, e);
+                throw new UncategorizedSQLException("recording the scheduled run as done", null, e);
             }
         }
 

@@ -13,9 +13,9 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the scheduler's {@code
- * ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one of its calls may run no slot or
- * several, and a slot that is caught up runs without such a call. Thread-safe.
+ * Reports the runs of one method where Spring reports those of any scheduled method: as observations, to the
+ * scheduler's {@code ErrorHandler}, and in {@code /actuator/scheduledtasks}. Spring cannot do that itself, because one
+ * of its calls may run no slot or several, and a slot that is caught up runs without such a call. Thread-safe.
  */
 final class SpringReports {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
@@ -40,7 +40,7 @@ final class SpringReports {
         return ClassUtils.isPresent(type, SpringReports.class.getClassLoader());
     }
 
-    /** Does one run, and throws what that throws. */
+    /** Runs the work and reports it. Rethrows the work's exception. */
     void run(Callable<?> work) throws Exception {
         Callable<?> observed = HAS_OBSERVATIONS ? () -> RunObservations.observe(registrar, method, work) : work;
         if (outcome == null) {
@@ -50,21 +50,30 @@ final class SpringReports {
         }
     }
 
-    /** Shows the last run in {@code /actuator/scheduledtasks} again, after a call of Spring's that has recorded its own outcome. */
+    /**
+     * Restores the outcome of the last actual run in {@code /actuator/scheduledtasks}. Spring overwrites it after each
+     * of its calls, even one that ran nothing.
+     */
     void showLastRun() {
         if (outcome != null) {
             outcome.show();
         }
     }
 
-    /** Does the same as {@link #showLastRun} when the scheduler's present call, which has not thrown, has ended. */
+    /**
+     * If the last run failed, restores that outcome after the scheduler's current call, which Spring will record as a
+     * success.
+     */
     void showFailureAfterThisCall() {
         if (outcome != null && outcome.hasFailed()) {
             trySubmit(outcome::show);
         }
     }
 
-    /** Passes a failure to the {@code ErrorHandler}, in a task of its own: a handler that throws ends the periodic task that failed. */
+    /**
+     * Passes a failure to the scheduler's {@code ErrorHandler}. It does so in a separate task, because a handler that
+     * throws would cancel a periodic task.
+     */
     void handle(Throwable failure) {
         if (!trySubmit(() -> ReflectionUtils.rethrowRuntimeException(failure))) {
             LOG.error("{} failed while the scheduler was shutting down", method.name(), failure);
@@ -75,7 +84,7 @@ final class SpringReports {
         TaskScheduler scheduler = registrar.getScheduler();
         try {
             if (scheduler != null) {
-                var unused = scheduler.schedule(new MissedSlots(method, task), Instant.now());
+                var unused = scheduler.schedule(new CatchUpTask(method, task), Instant.now());
             }
             return scheduler != null;
         } catch (RejectedExecutionException e) {

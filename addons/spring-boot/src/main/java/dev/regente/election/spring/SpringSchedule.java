@@ -28,16 +28,17 @@ import org.springframework.util.StringValueResolver;
  * The {@link Scheduled} annotations of a method, parsed by Spring itself.
  *
  * @param slots the schedules with fixed times: {@code cron} and {@code fixedRate}
- * @param initialDelay that of all these schedules
- * @param hasOthers whether there are also schedules without fixed times, such as {@code fixedDelay}, or with another initial delay
+ * @param initialDelay the initial delay that these schedules share
+ * @param hasOtherSchedules whether there are also schedules without fixed times, such as {@code fixedDelay}, or with
+ *     another initial delay
  */
-record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOthers) {
+record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOtherSchedules) {
 
     static Set<Scheduled> annotations(Method method) {
         return AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class, Schedules.class);
     }
 
-    /** Whether Spring's scheduler calls a method again and again. */
+    /** Returns whether the method has a recurring schedule, as opposed to a one-time task. */
     static boolean repeats(Method method) {
         return annotations(method).stream()
                 .anyMatch(each -> each.fixedDelay() >= 0
@@ -81,7 +82,7 @@ record SpringSchedule(List<Schedule> slots, Duration initialDelay, boolean hasOt
         return after -> trigger.nextExecution(new SimpleTriggerContext(after, after, after));
     }
 
-    /** Returns one schedule with the slots of all. */
+    /** Returns the union of all schedules with fixed times. */
     Schedule all() {
         return slots.size() == 1 ? slots.get(0) : new Union(slots);
     }

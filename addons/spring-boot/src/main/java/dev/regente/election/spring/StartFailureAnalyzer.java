@@ -8,16 +8,16 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.util.StringUtils;
 
-/** Lets Spring Boot say in a few lines why an election does not start. */
+/** Turns a startup failure of the starter into Spring Boot's short report with a description and an action. */
 final class StartFailureAnalyzer implements FailureAnalyzer {
     private static final String DATABASE_ACTION =
-            "Check that the database runs, that spring.datasource.url, username and password are right, and that it takes"
-                    + " writes: a read replica cannot confirm leaders.";
+            "Check that the database is running, that spring.datasource.url, username and password"
+                    + " are right, and that it accepts writes: a read replica cannot confirm leaders.";
 
     private static final String ACTION = "Correct this, and start the application again.";
     private static final String IN_USE_ACTION = ACTION
-            + " If an earlier test still uses it, because Spring keeps its context: give the tests a FakeElection, or mark"
-            + " the earlier one with @DirtiesContext.";
+            + " In tests, the cached Spring context of an earlier test may still hold the port or"
+            + " directory: give the tests a FakeElection, or mark the earlier one with @DirtiesContext.";
 
     @Override
     public @Nullable FailureAnalysis analyze(Throwable failure) {
@@ -26,7 +26,7 @@ final class StartFailureAnalyzer implements FailureAnalyzer {
                 return new FailureAnalysis(setting.problem(), StringUtils.capitalize(setting.remedy()) + ".", setting);
             } else if (cause instanceof ElectionStartException start) {
                 return new FailureAnalysis(
-                        "The election does not start: " + start.getMessage(),
+                        "The election could not start: " + start.getMessage(),
                         hasCause(start, SQLException.class) ? DATABASE_ACTION : isInUse(start) ? IN_USE_ACTION : ACTION,
                         start);
             }

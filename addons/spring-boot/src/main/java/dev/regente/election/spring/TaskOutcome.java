@@ -15,8 +15,9 @@ import org.springframework.scheduling.config.TaskExecutionOutcome.Status;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 
 /**
- * The last run of a method on this instance, as Spring's tasks for that method show it. Needs Spring 6.2. A task has neither a setter for
- * its outcome nor a getter for its method, so two of its fields are accessed by name. Thread-safe.
+ * Writes the outcome of a job's last run on this instance into Spring's tasks, where {@code /actuator/scheduledtasks}
+ * reads it. Needs Spring 6.2. A task has neither a setter for its outcome nor a getter for its method, so two of its
+ * fields are accessed by reflection. Thread-safe.
  */
 final class TaskOutcome {
     private static final String OUTCOME_FIELD = "lastExecutionOutcome";
@@ -32,7 +33,7 @@ final class TaskOutcome {
         this.allTasks = allTasks;
     }
 
-    /** Does a run, and shows its beginning and its end. */
+    /** Runs the work, and publishes its start and its result. */
     void record(Callable<?> run) throws Exception {
         Instant began = Instant.now();
         set(new TaskExecutionOutcome(began, Status.STARTED, null));

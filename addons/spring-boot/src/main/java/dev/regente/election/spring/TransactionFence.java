@@ -11,17 +11,22 @@ package dev.regente.election.spring;
  * }
  * }</pre>
  *
- * <p>Call it before the transaction reads. The first call under a token seals the resource, so that older leaders commit nothing
- * afterwards; it waits for at most twice {@code regente.fence-timeout}. The transaction takes no lock for the fence until its commit, and
- * may be idle for any time before; a call during the commit, as from a {@code BEFORE_COMMIT} listener, checks the token at once. The transaction must be one of the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
+ * <p>Call it before the transaction reads anything. The first call under a token stores that token, so that older
+ * leaders commit nothing afterwards; it waits for at most twice {@code regente.fence-timeout}. The fence takes no lock
+ * until the commit, so the transaction may be idle for any time before. A call during the commit, as from a
+ * {@code BEFORE_COMMIT} listener, checks the token at once.
+ *
+ * <p>The transaction must use the application's only or {@code @Primary} {@code DataSource}. Thread-safe.
  */
 public interface TransactionFence {
     /**
-     * Fences the transaction with the {@link CurrentToken}, or else with the token under which this instance leads now. If a newer leader
-     * has used the resource, this call or the commit throws {@link dev.regente.election.fencing.StaleTokenException}. After a
-     * refusal the transaction is rolled back, even if the exception is caught.
+     * Fences the transaction with the {@link CurrentToken}, or else with the token under which this instance leads now.
+     * If a newer leader has used the resource, this call or the commit throws
+     * {@link dev.regente.election.fencing.StaleTokenException}. After a refusal the transaction is rolled back, even if
+     * the exception is caught.
      *
-     * @param resource names the data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one election or job group may use it
+     * @param resource names the data, as in {@link dev.regente.election.fencing.JdbcGuard#of}; only one election or job
+     *     group may use it
      * @throws dev.regente.election.NotLeaderException if there is no such token
      * @throws IllegalStateException outside a transaction
      */

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
-/** The lines that {@code simplelogger.properties} lets pass until this is closed. */
+/** Captures the log until it is closed. {@code simplelogger.properties} decides which loggers are on. */
 final class CapturedLog implements AutoCloseable {
     private final PrintStream before = System.err;
     private final ByteArrayOutputStream log = new ByteArrayOutputStream();

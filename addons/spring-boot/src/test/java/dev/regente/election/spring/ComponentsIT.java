@@ -45,7 +45,7 @@ import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** {@link LeaderOnly} beans with a lifecycle. */
+/** Tests how {@link LeaderOnly} beans with a lifecycle are started and stopped. */
 class ComponentsIT {
     /** A new one for each test: a call that a shutdown has given up on may end late. */
     private static volatile BlockingQueue<String> events = new LinkedBlockingQueue<>();
@@ -270,7 +270,7 @@ class ComponentsIT {
             HandOffResult result =
                     context.getBean(LeadershipTransfer.class).handOff(0).get();
             assertThat(result.done()).isFalse();
-            assertThat(result.reason()).contains("still runs", "Consumer");
+            assertThat(result.reason()).contains("is still running", "Consumer");
             return events.contains("stop a");
         });
         await(() -> context.getBean(LeaderOnlyComponents.class).whyStuck().isPresent());
@@ -561,7 +561,7 @@ class ComponentsIT {
                 Arguments.of(List.of(Fake.class, ByInterface.class), "a=b", "put @LeaderOnly on its @Bean method"),
                 Arguments.of(List.of(Fake.class), "regente.listeners=orders", "regente.listeners names 'orders'"),
                 Arguments.of(List.of(Fake.class), "regente.listeners=orders", "idIsGroup = false"),
-                Arguments.of(List.of(Consumer.class), "regente.database=false", "and no election"));
+                Arguments.of(List.of(Consumer.class), "regente.database=false", "but no election"));
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Two instances of an application with a database need one property. */
+/** Tests that {@code regente.database=true} alone lets two instances elect a leader. */
 class DatabaseElectionIT {
     private static final List<String> DONE = new CopyOnWriteArrayList<>();
 

@@ -33,7 +33,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Jobs and tables of instances that share a database. */
+/** Tests the jobs and tables of instances that share a database. */
 class DatabaseJobsIT {
     private static final AtomicInteger RUNS = new AtomicInteger();
     private static volatile CountDownLatch mayEnd;

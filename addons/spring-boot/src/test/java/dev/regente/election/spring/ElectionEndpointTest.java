@@ -70,14 +70,14 @@ class ElectionEndpointTest {
             assertThat(endpoint.run("Again.run")).isEqualTo(Map.of("done", true));
             assertThat(again.answers())
                     .hasSize(4)
-                    .containsOnly("Again.run runs on this node already: wait until it has ended");
+                    .containsOnly("Again.run is already running on this node: wait until it has ended");
         }
     }
 
     @Test
     void storeThatDoesNotAnswerIsNotAwaited() {
         CountDownLatch never = new CountDownLatch(1);
-        assertThat(ElectionEndpoint.within(Duration.ofMillis(1), () -> {
+        assertThat(ElectionEndpoint.callWithTimeout(Duration.ofMillis(1), () -> {
                     try {
                         never.await();
                     } catch (InterruptedException e) {
@@ -87,7 +87,7 @@ class ElectionEndpointTest {
                 }))
                 .isEmpty();
         never.countDown();
-        assertThat(ElectionEndpoint.within(Duration.ofMinutes(5), () -> "in time"))
+        assertThat(ElectionEndpoint.callWithTimeout(Duration.ofMinutes(5), () -> "in time"))
                 .contains("in time");
     }
 
@@ -102,7 +102,7 @@ class ElectionEndpointTest {
             assertThat(Report.RUNS).containsExactly("slot Optional.empty");
             assertThat(endpoint.run("report")).containsEntry("reason", "there is no job 'report', only [Report.run]");
             election.follow(2);
-            assertThat(endpoint.run("Report.run")).containsEntry("reason", "ask node 2, which leads");
+            assertThat(endpoint.run("Report.run")).containsEntry("reason", "this node is not the leader: ask node 2");
             assertThat(endpoint.handOff(null)).containsEntry("done", false);
             assertThat(Report.RUNS).hasSize(1);
         }

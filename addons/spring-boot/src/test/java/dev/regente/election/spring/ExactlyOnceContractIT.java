@@ -211,7 +211,7 @@ class ExactlyOnceContractIT {
         url = switch (name) {
             case "PostgreSQL" -> postgres.url();
             case "MariaDB" -> mariaDb.url("test");
-            default -> OwnConnectionsIT.newDatabase();
+            default -> DedicatedConnectionsIT.newDatabase();
         };
         own = newPool(url);
         jdbc = new JdbcTemplate(own);

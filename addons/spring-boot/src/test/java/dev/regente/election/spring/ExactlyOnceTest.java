@@ -34,7 +34,10 @@ import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 
-/** What {@code exactlyOnce} does with failures, and where it is refused. The test polls the job in place of a scheduler. */
+/**
+ * Tests how {@code exactlyOnce} handles failures, and which configurations it refuses. The test polls the job in place
+ * of a scheduler.
+ */
 @Tag("slow")
 class ExactlyOnceTest {
     private static final Duration YEAR = Duration.ofDays(365);
@@ -130,7 +133,7 @@ class ExactlyOnceTest {
             assertThat(jobs.jobs().get(0).job().whyNotRunning()).isEmpty();
 
             ElectionEndpoint endpoint = new ElectionEndpoint(context.getBeanProvider(LeaderElection.class), jobs);
-            assertThat(endpoint.run("billing").get("reason")).asString().contains("no slot");
+            assertThat(endpoint.run("billing").get("reason")).asString().contains("cannot be run outside its schedule");
         }
     }
 
@@ -308,15 +311,15 @@ class ExactlyOnceTest {
         "Asynchronous, @Async",
         "ReadOnly, read-only",
         "RequiresNew, propagation",
-        "OtherManager, another transaction manager",
-        "SlotsElsewhere, not one of the DataSource that stores the slots",
+        "OtherManager, a transaction manager other than",
+        "SlotsElsewhere, does not manage the DataSource in which runs are recorded",
         "Routing, routing",
-        "WithoutDatabase, not stored in a database",
+        "WithoutDatabase, not recorded in a database",
         "WithoutManager, no transaction manager"
     })
     void startFailsWhereThePromiseCannotHold(String beans, String why) {
         assertThatThrownBy(() -> TestContext.start(election, nested(beans)))
-                .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot hold")
+                .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot be guaranteed")
                 .hasStackTraceContaining(why);
     }
 
@@ -324,7 +327,7 @@ class ExactlyOnceTest {
     void componentIsRefused() {
         try (Instances instances = new Instances()) {
             assertThatThrownBy(() -> instances.start("a", List.of(Component.class, Instances.Database.class)))
-                    .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot hold");
+                    .hasStackTraceContaining("@LeaderOnly(exactlyOnce = true) cannot be guaranteed");
         }
     }
 }

@@ -12,9 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** No error of the database switches the run lock off for good. */
+/** Tests that no database error disables the run lock permanently. */
 class ExclusiveCallsTest {
-    private final DriverManagerDataSource database = new DriverManagerDataSource(OwnConnectionsIT.newDatabase());
+    private final DriverManagerDataSource database = new DriverManagerDataSource(DedicatedConnectionsIT.newDatabase());
     private final List<String> runs = new ArrayList<>();
     private String errorState;
 

@@ -331,13 +331,13 @@ abstract class FenceContract {
                     .isInstanceOf(DataAccessException.class)
                     .as("the fence's own limit ends the wait, not that of the server")
                     .hasMessageNotContaining("Lock wait timeout");
-            assertThat(well.andFencesPass(instance.waits).trouble())
+            assertThat(well.withBlockedFences(instance.waits).trouble())
                     .get()
                     .asString()
                     .contains("[orders]", "paused");
         }
         await(() -> commits(() -> instance.fenced(2, () -> instance.ship(2))));
-        assertThat(well.andFencesPass(instance.waits).trouble()).isEmpty();
+        assertThat(well.withBlockedFences(instance.waits).trouble()).isEmpty();
         assertThat(shipped(outside)).containsExactly(2L);
     }
 
@@ -491,6 +491,6 @@ abstract class FenceContract {
 
     @Test
     void electionsAndJobsOutlastAnEmptyPool() throws Exception {
-        OwnConnectionsIT.assertOutlastsEmptyPool(url());
+        DedicatedConnectionsIT.assertOutlastsEmptyPool(url());
     }
 }

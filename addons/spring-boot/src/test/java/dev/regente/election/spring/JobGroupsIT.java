@@ -33,7 +33,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Jobs with leaders of their own. */
+/** Tests job groups, each of which has its own leader. */
 class JobGroupsIT {
     private static final List<Run> RUNS = new CopyOnWriteArrayList<>();
     private static volatile CountDownLatch mayEnd = new CountDownLatch(0);
@@ -246,7 +246,7 @@ class JobGroupsIT {
 
     static Stream<Arguments> mistakes() {
         return Stream.of(
-                Arguments.of(Mail.class, "group=Mail", "a job has the group 'Mail'"),
+                Arguments.of(Mail.class, "group=Mail", "the job group name 'Mail' is invalid"),
                 Arguments.of(Mail.class, "regente.cluster=" + "x".repeat(60), "set a shorter regente.cluster"),
                 Arguments.of(WithoutSchedule.class, "a=b", "has a group and no schedule"),
                 Arguments.of(Component.class, "a=b", "only scheduled methods can"));

@@ -206,6 +206,6 @@ class LeaderOnlyTest {
     @Test
     void methodWithReturnValueIsRejected() {
         assertThatThrownBy(() -> start(Answers.class))
-                .hasRootCauseMessage("@LeaderOnly is for methods that return nothing, and Answers.count returns int");
+                .hasRootCauseMessage("a @LeaderOnly method must return void, but Answers.count returns int");
     }
 }

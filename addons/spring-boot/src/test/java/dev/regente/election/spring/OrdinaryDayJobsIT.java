@@ -30,7 +30,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** Jobs among the habits of applications: one scheduler thread, refreshed beans, default time zones and similar names. */
+/** Tests jobs under common conditions: one scheduler thread, refreshed beans, default time zones and similar names. */
 class OrdinaryDayJobsIT {
     private static final List<String> RUNS = new CopyOnWriteArrayList<>();
     private static DataSource database;
@@ -175,7 +175,7 @@ class OrdinaryDayJobsIT {
         pollOnce(FakeElection.leading(), first);
         TimeZone.setDefault(TimeZone.getTimeZone(secondZone));
         pollOnce(leads ? FakeElection.leading().lead(9) : FakeElection.leading().follow(2), second);
-        assertThat(log.text().contains("has the time zone " + secondZone + ", and the last leader one like UTC"))
+        assertThat(log.text().contains("uses the time zone " + secondZone + ", but the last leader used UTC"))
                 .as(log.text())
                 .isEqualTo(warns);
         assertThat(log.text().contains("time zone")).isEqualTo(warns);

@@ -136,8 +136,8 @@ class ReleasedJobsIT {
                 Instances instances = new Instances()) {
             RunScript.execute(open, new StringReader(released("0.5/exactly-once.sql")));
             instances.start("new", List.of(Billing.class, Instances.Database.class), "url=" + url, "regente.lease=3s");
-            Supplier<List<Long>> invoices = () ->
-                    OwnConnectionsIT.jdbc(url).queryForList("SELECT slot_millis FROM invoice ORDER BY 1", Long.class);
+            Supplier<List<Long>> invoices = () -> DedicatedConnectionsIT.jdbc(url)
+                    .queryForList("SELECT slot_millis FROM invoice ORDER BY 1", Long.class);
             await(() -> invoices.get().contains(due.get(due.size() - 1)), invoices);
             assertThat(invoices.get()).isEqualTo(due);
         }

@@ -154,7 +154,7 @@ class SpringReportsIT {
 
     private static AnnotationConfigApplicationContext start(Class<?> job) throws Exception {
         Application.reports = new Reports();
-        Application.database = new DriverManagerDataSource(OwnConnectionsIT.newDatabase());
+        Application.database = new DriverManagerDataSource(DedicatedConnectionsIT.newDatabase());
         SlotStore.inDatabase(Application.database).replace("job", null, new SlotStore.Slot(Instant.EPOCH, 1, true));
         return TestContext.start(FakeElection.leading(), job);
     }

@@ -91,7 +91,7 @@ class SpringScheduleTest {
                 .toList();
         assertThat(next).hasToString("[" + slots.replace(" ", ", ") + "]");
         assertThat(schedule.initialDelay()).isEqualTo(Duration.ofSeconds(initialDelay));
-        assertThat(schedule.hasOthers()).isFalse();
+        assertThat(schedule.hasOtherSchedules()).isFalse();
     }
 
     @ParameterizedTest
@@ -99,7 +99,7 @@ class SpringScheduleTest {
     void missedSlotsHaveSchedulerOfMethod(String name, @Nullable String scheduler) throws Exception {
         Object bean = new Jobs();
         var method = new LeaderOnlyMethod(bean, bean, "jobs", Jobs.class.getMethod(name), null);
-        assertThat(new MissedSlots(method, () -> {}).getQualifier()).isEqualTo(scheduler);
+        assertThat(new CatchUpTask(method, () -> {}).getQualifier()).isEqualTo(scheduler);
     }
 
     @ParameterizedTest
@@ -113,6 +113,6 @@ class SpringScheduleTest {
     void schedulesWithoutFixedTimesHaveNoSlots(String method, int slots, boolean others) throws Exception {
         SpringSchedule schedule = read(method);
         assertThat(schedule.slots()).hasSize(slots);
-        assertThat(schedule.hasOthers()).isEqualTo(others);
+        assertThat(schedule.hasOtherSchedules()).isEqualTo(others);
     }
 }

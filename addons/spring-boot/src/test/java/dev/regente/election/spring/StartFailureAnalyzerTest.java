@@ -50,7 +50,7 @@ class StartFailureAnalyzerTest {
         FailureAnalysis shown =
                 analyze(WithMissingDatabase.class, "regente.database", "true", "spring.application.name", "orders");
         assertThat(shown.getDescription())
-                .startsWith("The election does not start: the database of the election cannot be used: Database")
+                .startsWith("The election could not start: the database of the election cannot be used: Database")
                 .contains("missing");
         assertThat(shown.getAction()).contains("spring.datasource.url");
     }

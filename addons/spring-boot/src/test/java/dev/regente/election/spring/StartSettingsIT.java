@@ -18,7 +18,7 @@ import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 
-/** Settings that reach the election, and those of which the start warns. */
+/** Tests that properties reach the election, and that risky settings cause a warning at startup. */
 class StartSettingsIT {
     private static String logOfStart(Class<?> beans, String... properties) {
         try (CapturedLog log = new CapturedLog();

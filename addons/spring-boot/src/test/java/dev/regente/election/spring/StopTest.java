@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 
-/** Tests that a stop, and a hand-over, keep the lead until the work of the leader has ended. */
+/** Tests that a shutdown and a leadership transfer wait until the leader's work has ended. */
 class StopTest {
     private static final List<String> EVENTS = Collections.synchronizedList(new ArrayList<>());
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -147,8 +147,8 @@ class StopTest {
             LeaderOnlyJobs jobs = context.getBean(LeaderOnlyJobs.class);
             CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
             CountDownLatch asked = new CountDownLatch(1);
-            Future<HandOffResult> handOver = threads.submit(() -> jobs.mainGroup()
-                    .handOver(() -> {
+            Future<HandOffResult> drainAndTransfer = threads.submit(() -> jobs.mainGroup()
+                    .drainAndTransfer(() -> {
                         EVENTS.add("handed over");
                         asked.countDown();
                         return answer;
@@ -163,7 +163,7 @@ class StopTest {
             asked.await();
             payroll.report();
             answer.complete(new HandOffResult(true, null, ""));
-            assertThat(handOver.get().done()).isTrue();
+            assertThat(drainAndTransfer.get().done()).isTrue();
             payroll.report();
             assertThat(EVENTS).containsExactly("paid", "handed over", "reported");
         }
@@ -180,7 +180,7 @@ class StopTest {
             payroll.begun().await();
             HandOffResult result = context.getBean(LeaderOnlyJobs.class)
                     .mainGroup()
-                    .handOver(() -> {
+                    .drainAndTransfer(() -> {
                         throw new AssertionError("handed over");
                     })
                     .get();
@@ -198,7 +198,7 @@ class StopTest {
     void nothingBeginsInLeadThatIsGivenUp() {
         AtomicBoolean valid = new AtomicBoolean(true);
         try (var context = TestContext.start(FakeElection.leading(), Beans.class)) {
-            context.getBean(LeaderOnlyJobs.class).mainGroup().endWith(Lead.of(1, valid::get));
+            context.getBean(LeaderOnlyJobs.class).mainGroup().drainBeforeStepDown(Lead.of(1, valid::get));
             context.getBean(Payroll.class).report();
             assertThat(EVENTS).isEmpty();
             valid.set(false);

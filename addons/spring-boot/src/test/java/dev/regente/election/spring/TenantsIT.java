@@ -1,7 +1,7 @@
 package dev.regente.election.spring;
 
-import static dev.regente.election.spring.OwnConnectionsIT.jdbc;
-import static dev.regente.election.spring.OwnConnectionsIT.newDatabase;
+import static dev.regente.election.spring.DedicatedConnectionsIT.jdbc;
+import static dev.regente.election.spring.DedicatedConnectionsIT.newDatabase;
 import static dev.regente.support.Await.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;

@@ -6,7 +6,10 @@ import java.sql.SQLException;
 import java.util.function.BiConsumer;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
-/** The driver below a pool. It tells a listener of each statement and commit before it is sent, and the listener may block. */
+/**
+ * A {@code DataSource} for use below a pool. It tells a listener of each statement and commit before sending it, and
+ * the listener may block.
+ */
 final class WatchedDatabase extends DriverManagerDataSource {
     /** Gets the physical connection, and the SQL or {@code commit}. */
     volatile BiConsumer<Connection, String> listener = (connection, sql) -> {};

@@ -8,7 +8,9 @@ import java.util.Optional;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
-/** A new PostgreSQL server for one drill. All that the drill measures is read here, and nothing is taken from the instances' word. */
+/**
+ * A new PostgreSQL server for one drill. All results are read from this database, not from what the instances report.
+ */
 final class BillingDatabase implements AutoCloseable {
     private final Postgres server =
             Postgres.start("shared_preload_libraries=pg_stat_statements", "track_commit_timestamp=on");

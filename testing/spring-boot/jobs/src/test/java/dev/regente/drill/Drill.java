@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.util.FileSystemUtils;
 
-/** Two instances under one tool, and the faults that are done to them. Their logs stay in {@code target/drill}. */
+/**
+ * A fault-injection experiment: two instances run a billing job with one {@link Tool}, and are killed, paused or
+ * redeployed. Their logs stay in {@code target/drill}.
+ */
 final class Drill implements AutoCloseable {
     private static final int INSTANCES = 2;
     private static final Duration SHORT_PAUSE = Duration.ofMillis(500);

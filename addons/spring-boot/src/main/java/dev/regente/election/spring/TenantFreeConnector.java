@@ -8,9 +8,12 @@ import java.util.concurrent.ExecutionException;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
-/** Asks a {@code DataSource} on a new thread. It may route by what the calling thread carries, and a job may have left a tenant there. */
-final class WithoutTenant {
-    private WithoutTenant() {}
+/**
+ * Opens connections on a new thread that has no thread-local state. A {@code DataSource} may route by the tenant of the
+ * calling thread, and a job may have left a tenant there.
+ */
+final class TenantFreeConnector {
+    private TenantFreeConnector() {}
 
     static Connection connect(DataSource database) throws SQLException {
         return call(() -> {
@@ -25,7 +28,10 @@ final class WithoutTenant {
         });
     }
 
-    /** Blocks until the resource is open. If the caller is interrupted first, it is closed again. */
+    /**
+     * Opens a resource on a new thread, and waits for it. If the caller is interrupted first, the resource is closed
+     * again.
+     */
     static <T extends @Nullable AutoCloseable> T call(Callable<T> opening) throws SQLException {
         CompletableFuture<T> result = new CompletableFuture<>();
         start(() -> {
@@ -43,7 +49,7 @@ final class WithoutTenant {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             if (result.cancel(false) || result.isCompletedExceptionally()) {
-                throw new SQLException("interrupted while it waited for a connection", e);
+                throw new SQLException("interrupted while waiting for a database connection", e);
             }
             return result.join();
         } catch (ExecutionException e) {

@@ -12,10 +12,13 @@ import org.springframework.scheduling.config.TriggerTask;
 import org.springframework.scheduling.support.PeriodicTrigger;
 
 /**
- * Runs what Spring does not schedule again: slots that were missed or have failed, and calls that found another run in progress. A task with a trigger gets a
- * thread of its own where the scheduler uses virtual threads; a task with a fixed delay would stop all others of its kind.
+ * A task that does for a job what Spring's own schedule does not: it catches up missed or failed slots, and retries
+ * calls that found another run in progress. It runs on the same scheduler as the job's method.
+ *
+ * <p>It is scheduled with a trigger instead of a fixed delay. A scheduler with virtual threads runs all fixed-delay
+ * tasks on one thread, so a long run would block the others.
  */
-final class MissedSlots implements SchedulingAwareRunnable {
+final class CatchUpTask implements SchedulingAwareRunnable {
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     /** The attribute of {@link Scheduled} that names the scheduler, since Spring 6.1. */
     private static final String SCHEDULER = "scheduler";
@@ -24,7 +27,7 @@ final class MissedSlots implements SchedulingAwareRunnable {
     private final Runnable check;
     private final @Nullable String qualifier;
 
-    MissedSlots(LeaderOnlyMethod method, Runnable check) {
+    CatchUpTask(LeaderOnlyMethod method, Runnable check) {
         this.name = method.name();
         this.check = check;
         this.qualifier = schedulerOf(method.method());
@@ -51,7 +54,7 @@ final class MissedSlots implements SchedulingAwareRunnable {
         check.run();
     }
 
-    /** Returns the scheduler of the method itself. */
+    /** Returns the name of the scheduler that the job's method uses, or null for the default one. */
     @Override
     public @Nullable String getQualifier() {
         return qualifier;

@@ -35,8 +35,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** The connections that the starter keeps beside the application's pool, and when it must not use them. */
-class OwnConnectionsIT {
+/** Tests the starter's dedicated connections, and the cases in which it must use the application's pool instead. */
+class DedicatedConnectionsIT {
     private final String url = newDatabase();
 
     static String newDatabase() {
@@ -251,9 +251,9 @@ class OwnConnectionsIT {
         try (HikariDataSource second = poolOf("bob")) {
             HikariDataSource first = poolOf("alice");
             var bean = new DelegatingDataSource(first);
-            try (OwnConnections own =
-                    new OwnConnections(bean, "jobs", 1, (it, random) -> it.onOwn(() -> user(it).equals("ALICE")))) {
-                own.begin();
+            try (DedicatedConnections own = new DedicatedConnections(
+                    bean, "jobs", 1, (it, random) -> it.callOnDedicated(() -> user(it).equals("ALICE")))) {
+                own.openOnce();
                 assertThat(user(own)).isEqualTo("ALICE");
                 bean.setTargetDataSource(second);
                 first.close();
@@ -262,7 +262,7 @@ class OwnConnectionsIT {
         }
     }
 
-    private static String user(OwnConnections connections) throws SQLException {
+    private static String user(DedicatedConnections connections) throws SQLException {
         try (Connection connection = connections.dataSource().getConnection()) {
             return connection.getMetaData().getUserName();
         }
@@ -273,7 +273,7 @@ class OwnConnectionsIT {
         CountDownLatch poolHasOne = new CountDownLatch(1);
         AtomicReference<Connection> late = new AtomicReference<>(DriverManager.getConnection(url));
         Thread.currentThread().interrupt();
-        assertThatThrownBy(() -> WithoutTenant.call(() -> {
+        assertThatThrownBy(() -> TenantFreeConnector.call(() -> {
                     poolHasOne.await();
                     return late.get();
                 }))
@@ -313,7 +313,7 @@ class OwnConnectionsIT {
             Callable<?> application = (Callable<?>)
                     lean.loadClass(Lean.class.getName()).getConstructor().newInstance();
             assertThat(application.call()).isEqualTo(true);
-            assertThat(log.text()).contains("not a pool of HikariCP");
+            assertThat(log.text()).contains("only the settings of a HikariCP pool can be copied");
         } finally {
             Thread.currentThread().setContextClassLoader(before);
         }

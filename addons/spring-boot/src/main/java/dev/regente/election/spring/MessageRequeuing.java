@@ -26,12 +26,13 @@ import org.springframework.util.backoff.BackOff;
 import org.springframework.util.backoff.FixedBackOff;
 
 /**
- * Returns a message to its broker if a fence has refused its handler. Nothing is wrong with such a message, so it must not use up the
- * application's retries, after which it would be dropped or become a dead letter.
+ * Configures listener containers to return a message to its broker when a fencing check has refused its handler.
+ * Nothing is wrong with such a message, so it must not use up the application's retries, after which it would be
+ * dropped or become a dead letter.
  */
-final class RefusedMessages {
+final class MessageRequeuing {
     private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
-    private static final int MOST_CAUSES = 20;
+    private static final int MAX_CAUSES = 20;
     private static final long POLL_MILLIS = 100;
     /** A container stops well within this time after its instance has lost the leadership. */
     private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
@@ -39,28 +40,28 @@ final class RefusedMessages {
     private static final String KAFKA = "org.springframework.kafka.listener.";
     private static final int JMS_CLIENT_ACKNOWLEDGE = 2;
 
-    private RefusedMessages() {}
+    private MessageRequeuing() {}
 
-    /** Prepares a container of RabbitMQ, Kafka or JMS that does not run. */
-    static void keepIn(String id, SmartLifecycle container) {
+    /** Installs the requeuing in a container of RabbitMQ, Kafka or JMS. The container must not be running. */
+    static void configure(String id, SmartLifecycle container) {
         if (call(container, "getAdviceChain") != null) {
-            keepInRabbit(container);
+            configureRabbit(container);
         } else if (call(container, "getContainerProperties") != null) {
-            keepInKafka(container);
+            configureKafka(container);
         } else if (call(container, "getSessionAcknowledgeMode") != null) {
-            keepInJms(id, container);
+            configureJms(id, container);
         }
     }
 
     private static boolean isRefusal(@Nullable Object failure) {
         return failure instanceof Throwable thrown
                 && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
-                        .limit(MOST_CAUSES)
+                        .limit(MAX_CAUSES)
                         .anyMatch(cause -> cause instanceof NotLeaderException || cause instanceof StaleTokenException);
     }
 
     /** Carries a refusal past the application's advice, which would retry and then reject or republish the message. */
-    private static void keepInRabbit(SmartLifecycle container) {
+    private static void configureRabbit(SmartLifecycle container) {
         @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
         ThreadLocal<Throwable> refusal = new ThreadLocal<>();
         MethodInterceptor innermost = delivery -> {
@@ -97,17 +98,21 @@ final class RefusedMessages {
         call(container, "initializeProxy", new DirectFieldAccessor(container).getPropertyValue("delegate"));
     }
 
-    /** Gives refusals to an error handler that never gives up; the container then stops without committing the offset. */
-    private static void keepInKafka(SmartLifecycle container) {
-        Object own = call(container, "getCommonErrorHandler");
+    /**
+     * Gives refusals to an error handler that never gives up; the container then stops without committing the offset.
+     */
+    private static void configureKafka(SmartLifecycle container) {
+        Object applicationHandler = call(container, "getCommonErrorHandler");
         Object properties = call(container, "getContainerProperties");
         boolean isTransactional = call(properties, "getTransactionManager") != null
                 || call(properties, "getKafkaAwareTransactionManager") != null;
-        if (own == null && isTransactional) {
+        if (applicationHandler == null && isTransactional) {
             return; // an error handler would prevent the rollback of Kafka's transaction
         }
-        Object usual = own != null ? own : BeanUtils.instantiateClass(load(container, KAFKA + "DefaultErrorHandler"));
-        Object patient = create(
+        Object usual = applicationHandler != null
+                ? applicationHandler
+                : BeanUtils.instantiateClass(load(container, KAFKA + "DefaultErrorHandler"));
+        Object retryForever = create(
                 container,
                 KAFKA + "DefaultErrorHandler",
                 BackOff.class,
@@ -116,7 +121,7 @@ final class RefusedMessages {
                 new ProxyFactory(load(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
                     Object[] arguments = handling.getArguments();
                     Method method = handling.getMethod();
-                    Object target = arguments.length > 0 && isRefusal(arguments[0]) ? patient : usual;
+                    Object target = arguments.length > 0 && isRefusal(arguments[0]) ? retryForever : usual;
                     return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
                 });
         call(
@@ -125,26 +130,30 @@ final class RefusedMessages {
                 handler.getProxy(container.getClass().getClassLoader()));
     }
 
-    /** The broker counts each redelivery, so the consumer takes no further message until its container has stopped. */
-    private static void keepInJms(String id, SmartLifecycle container) {
-        ErrorHandler own = (ErrorHandler) call(container, "getErrorHandler");
+    /**
+     * Pauses the consumer after a refusal until its container has stopped, because the broker counts each redelivery
+     * against the message.
+     */
+    private static void configureJms(String id, SmartLifecycle container) {
+        ErrorHandler applicationHandler = (ErrorHandler) call(container, "getErrorHandler");
         boolean redelivers = Boolean.TRUE.equals(call(container, "isSessionTransacted"))
                 || call(container, "getTransactionManager") != null
                 || Objects.equals(call(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
         call(container, "setErrorHandler", (ErrorHandler) failure -> {
             if (isRefusal(failure) && redelivers) {
                 long began = System.nanoTime();
-                while (container.isRunning() && !LeaderOnlyComponent.isOver(JMS_PAUSE, began)) {
+                while (container.isRunning() && !LeaderOnlyComponent.hasElapsed(JMS_PAUSE, began)) {
                     LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
                 }
             } else if (isRefusal(failure)) {
                 LOG.error(
-                        "a fence has refused a message of the listener '{}', and the message is lost: it was acknowledged before it was"
-                                + " handled. Use a transacted session (spring.jms.listener.session.transacted=true)",
+                        "the listener '{}' has lost a message: this instance is no longer the leader, so the"
+                                + " fence refused the handler, but the message was already acknowledged. Use a transacted"
+                                + " session (spring.jms.listener.session.transacted=true)",
                         id);
             }
-            if (own != null) {
-                own.handleError(failure);
+            if (applicationHandler != null) {
+                applicationHandler.handleError(failure);
             } else {
                 LOG.warn("the listener '{}' has failed, and has no ErrorHandler", id, failure);
             }
