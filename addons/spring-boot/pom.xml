@@ -121,6 +121,17 @@
   </dependencies>
 
   <build>
+    <pluginManagement>
+      <plugins>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-javadoc-plugin</artifactId>
+          <configuration>
+            <excludePackageNames>dev.regente.election.spring.internal:dev.regente.election.spring.internal.*</excludePackageNames>
+          </configuration>
+        </plugin>
+      </plugins>
+    </pluginManagement>
     <plugins>
       <plugin>
         <groupId>com.github.siom79.japicmp</groupId>
@@ -128,6 +139,8 @@
         <configuration>
           <parameter>
             <excludes>
+              <!-- with its subpackages: public only for the starter's other packages -->
+              <exclude>dev.regente.election.spring.internal</exclude>
               <!-- an annotation's new element with a default breaks nobody, but japicmp takes it for an abstract method -->
               <exclude>dev.regente.election.spring.LeaderOnly#silenceLimit()</exclude>
               <exclude>dev.regente.election.spring.LeaderOnly#group()</exclude>

@@ -1,6 +1,10 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.spring.internal.components.ComponentFinder;
+import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
+import dev.regente.election.spring.internal.config.NodeSettings;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import java.time.Duration;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;

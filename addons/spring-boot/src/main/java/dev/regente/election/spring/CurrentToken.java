@@ -1,5 +1,6 @@
 package dev.regente.election.spring;
 
+import dev.regente.election.spring.internal.CurrentRun;
 import java.util.OptionalLong;
 
 /**
@@ -7,8 +8,6 @@ import java.util.OptionalLong;
  * group, or from the application's election if it has no group.
  */
 public final class CurrentToken {
-    private static final ThreadLocal<Long> TOKEN = new ThreadLocal<>();
-
     private CurrentToken() {}
 
     /**
@@ -16,18 +15,6 @@ public final class CurrentToken {
      * {@code classic}.
      */
     public static OptionalLong get() {
-        Long token = TOKEN.get();
-        return token == null ? OptionalLong.empty() : OptionalLong.of(token);
-    }
-
-    /** Sets the token, or none for 0. Returns the one before, in the same form. */
-    static long set(long token) {
-        long before = get().orElse(0);
-        if (token == 0) {
-            TOKEN.remove();
-        } else {
-            TOKEN.set(token);
-        }
-        return before;
+        return CurrentRun.token();
     }
 }

@@ -4,6 +4,8 @@ import dev.regente.election.Election;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.LeaderElection;
 import dev.regente.election.Leadership;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
 import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;

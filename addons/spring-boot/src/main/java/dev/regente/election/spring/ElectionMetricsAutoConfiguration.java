@@ -3,6 +3,7 @@ package dev.regente.election.spring;
 import dev.regente.election.Election;
 import dev.regente.election.micrometer.ElectionMeters;
 import dev.regente.election.micrometer.JobMeters;
+import dev.regente.election.spring.internal.config.NodeSettings;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import org.springframework.beans.factory.ObjectProvider;

@@ -2,6 +2,7 @@ package dev.regente.election.spring;
 
 import dev.regente.election.Algorithm;
 import dev.regente.election.Safety;
+import dev.regente.election.spring.internal.config.NodeSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ import org.springframework.boot.convert.DurationStyle;
  */
 @ConfigurationProperties("regente")
 public record ElectionProperties(
-        @DefaultValue(ElectionProperties.CLUSTER) String cluster,
+        @DefaultValue(NodeSettings.DEFAULT_CLUSTER) String cluster,
         @DefaultValue("1") int node,
         @Nullable String peers,
         @DefaultValue("false") boolean database,
@@ -51,13 +52,11 @@ public record ElectionProperties(
         @Nullable Path key,
         @DefaultValue("false") boolean insecure,
         @Nullable Path slots,
-        @DefaultValue(ElectionProperties.STOP_TIMEOUT) Duration stopTimeout,
+        @DefaultValue(NodeSettings.DEFAULT_STOP_TIMEOUT) Duration stopTimeout,
         @Nullable String reachableAt,
         @DefaultValue("true") boolean openPort,
         @Nullable String schema,
         @DefaultValue("true") boolean createTables) {
-    static final String CLUSTER = "application";
-    static final String STOP_TIMEOUT = "30s";
 
     /** Creates the properties. */
     @ConstructorBinding
@@ -136,6 +135,6 @@ public record ElectionProperties(
                 key,
                 insecure,
                 slots,
-                DurationStyle.detectAndParse(STOP_TIMEOUT));
+                DurationStyle.detectAndParse(NodeSettings.DEFAULT_STOP_TIMEOUT));
     }
 }

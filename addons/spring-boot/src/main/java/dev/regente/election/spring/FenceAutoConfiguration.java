@@ -1,6 +1,10 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.spring.internal.database.ApplicationDatabase;
+import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.fence.FenceWaits;
+import dev.regente.election.spring.internal.fence.GuardedTransactions;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;

@@ -1,6 +1,9 @@
 package dev.regente.election.spring;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
+import dev.regente.election.spring.internal.fence.FenceWaits;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.health.Health;
 import org.springframework.boot.actuate.health.HealthIndicator;

@@ -9,6 +9,7 @@ import dev.regente.election.Eligibility;
 import dev.regente.election.EligibilityCheck;
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
+import dev.regente.election.spring.internal.components.LeaderOnlyComponents;
 import dev.regente.election.testing.FakeElection;
 import java.time.Duration;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import dev.regente.election.Election;
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

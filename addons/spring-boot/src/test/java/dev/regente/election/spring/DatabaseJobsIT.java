@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.regente.election.Election;
 import dev.regente.election.JdbcRegister;
 import dev.regente.election.LeaderElection;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
 import java.sql.Connection;
 import java.sql.ResultSet;

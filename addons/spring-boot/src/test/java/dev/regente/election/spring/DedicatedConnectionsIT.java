@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.JdbcRegister;
+import dev.regente.election.spring.internal.database.DedicatedConnections;
+import dev.regente.election.spring.internal.database.HikariCopy;
+import dev.regente.election.spring.internal.database.TenantFreeConnector;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;

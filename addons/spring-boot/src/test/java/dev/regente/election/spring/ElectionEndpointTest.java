@@ -3,6 +3,7 @@ package dev.regente.election.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.LeaderElection;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
 import java.time.Duration;

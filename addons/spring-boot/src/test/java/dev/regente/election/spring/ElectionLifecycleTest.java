@@ -2,6 +2,8 @@ package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.spring.internal.node.ElectionLifecycle;
+import dev.regente.election.spring.internal.node.LeadershipEvents;
 import dev.regente.election.testing.FakeElection;
 import org.junit.jupiter.api.Test;
 import org.springframework.context.support.GenericApplicationContext;

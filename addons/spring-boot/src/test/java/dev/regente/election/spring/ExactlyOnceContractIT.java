@@ -8,6 +8,7 @@ import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
 import dev.regente.support.FaultyDataSource;
 import dev.regente.support.FaultyDataSource.Fault;

@@ -7,6 +7,8 @@ import dev.regente.election.LeaderElection;
 import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import dev.regente.election.testing.FakeElection;
 import dev.regente.support.Await;
 import java.io.IOException;

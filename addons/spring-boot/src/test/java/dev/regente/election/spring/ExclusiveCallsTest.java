@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.internal.jobs.ExclusiveCalls;
 import dev.regente.support.JdbcCall;
 import java.sql.SQLException;
 import java.util.ArrayList;

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.regente.election.fencing.JdbcGuard;
 import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.spring.internal.fence.FenceWaits;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;

@@ -12,6 +12,7 @@ import dev.regente.election.schedule.Schedule;
 import dev.regente.election.schedule.ScheduledJob;
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,6 +3,8 @@ package dev.regente.election.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import dev.regente.election.testing.FakeElection;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

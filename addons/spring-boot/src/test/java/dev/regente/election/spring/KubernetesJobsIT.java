@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.Election;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.support.KubeApiServer;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.other.Report;
 import dev.regente.election.testing.FakeElection;
 import java.lang.annotation.ElementType;

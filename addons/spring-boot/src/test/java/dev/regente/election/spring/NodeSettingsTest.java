@@ -3,6 +3,7 @@ package dev.regente.election.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.regente.election.spring.internal.config.NodeSettings;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.JobLock;
 import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.internal.jobs.ExclusiveCalls;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import dev.regente.election.testing.FakeElection;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.when;
 
+import dev.regente.election.spring.internal.config.SettingException;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.testing.FakeElection;
 import java.sql.SQLException;
 import java.util.ArrayList;

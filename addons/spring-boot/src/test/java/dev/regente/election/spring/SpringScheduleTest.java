@@ -2,6 +2,9 @@ package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.regente.election.spring.internal.jobs.CatchUpTask;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
+import dev.regente.election.spring.internal.jobs.SpringSchedule;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.regente.election.Election;
 import dev.regente.election.ElectionBuilder;
 import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.spring.internal.config.StartFailureAnalyzer;
 import java.io.IOException;
 import java.nio.file.Path;
 import javax.sql.DataSource;

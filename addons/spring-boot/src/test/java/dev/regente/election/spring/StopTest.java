@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.regente.election.HandOffResult;
 import dev.regente.election.Lead;
+import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
+import dev.regente.election.spring.internal.node.ElectionLifecycle;
 import dev.regente.election.testing.FakeElection;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,0 +1,45 @@
+package dev.regente.election.spring.internal;
+
+import java.time.Instant;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
+
+/** Holds the slot and the fencing token of the leader-only method that runs on the current thread. */
+public final class CurrentRun {
+    private static final ThreadLocal<Instant> SLOT = new ThreadLocal<>();
+    private static final ThreadLocal<Long> TOKEN = new ThreadLocal<>();
+
+    private CurrentRun() {}
+
+    /** Returns the slot, or empty if the method does not run for one. */
+    public static Optional<Instant> slot() {
+        return Optional.ofNullable(SLOT.get());
+    }
+
+    /** Sets the slot; null removes it. */
+    public static void setSlot(@Nullable Instant slot) {
+        if (slot == null) {
+            SLOT.remove();
+        } else {
+            SLOT.set(slot);
+        }
+    }
+
+    /** Returns the token, or empty if there is none. */
+    public static OptionalLong token() {
+        Long token = TOKEN.get();
+        return token == null ? OptionalLong.empty() : OptionalLong.of(token);
+    }
+
+    /** Sets the token, and returns the previous one. In both, 0 stands for no token. */
+    public static long swapToken(long token) {
+        long previous = token().orElse(0);
+        if (token == 0) {
+            TOKEN.remove();
+        } else {
+            TOKEN.set(token);
+        }
+        return previous;
+    }
+}

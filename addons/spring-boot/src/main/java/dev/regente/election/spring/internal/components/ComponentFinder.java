@@ -1,0 +1,212 @@
+package dev.regente.election.spring.internal.components;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
+/**
+ * Finds the <em>components</em> that run only on the leader, and keeps Spring from starting them. These are the
+ * {@link LeaderOnly} beans and the listener containers named in {@code regente.listeners}. The search runs in the first
+ * lifecycle phase, when the listener registries have created their containers but not started them.
+ */
+public final class ComponentFinder implements SmartLifecycle, BeanPostProcessor {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+
+    private final ConfigurableApplicationContext context;
+    private final ConfigurableListableBeanFactory beans;
+    private final List<String> listenerIds;
+    private volatile List<LeaderOnlyComponent> components = List.of();
+    private volatile boolean hasSearched;
+
+    /**
+     * A lifecycle processor that skips the {@link LeaderOnly} beans. Unlike a proxy around each bean, it works with
+     * final classes and methods.
+     */
+    public static final class Processor extends DefaultLifecycleProcessor {
+        private final ConfigurableListableBeanFactory beans;
+
+        public Processor(ConfigurableListableBeanFactory beans) {
+            this.beans = beans;
+        }
+
+        @Override
+        protected Map<String, Lifecycle> getLifecycleBeans() {
+            Map<String, Lifecycle> all = super.getLifecycleBeans();
+            all.keySet().removeAll(annotatedNames(beans));
+            return all;
+        }
+    }
+
+    public ComponentFinder(ConfigurableApplicationContext context, List<String> listenerIds) {
+        this.context = context;
+        this.beans = context.getBeanFactory();
+        this.listenerIds = listenerIds;
+    }
+
+    /** Returns the components in the order of their start. */
+    List<LeaderOnlyComponent> components() {
+        return components;
+    }
+
+    private static List<String> annotatedNames(ConfigurableListableBeanFactory beans) {
+        return Stream.of(beans.getBeanDefinitionNames())
+                .filter(name -> !beans.getBeanDefinition(name).isAbstract())
+                .filter(name -> beans.findAnnotationOnBean(name, LeaderOnly.class, false) != null)
+                .map(ComponentFinder::publicName)
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Returns the name under which the application knows a bean. A scoped bean has a second, internal name for the
+     * target of its proxy.
+     */
+    public static String publicName(String name) {
+        return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
+    }
+
+    private String targetName(String name) {
+        String target = ScopedProxyUtils.getTargetBeanName(name);
+        return beans.containsBeanDefinition(target) ? target : name;
+    }
+
+    @Override
+    public void start() {
+        List<String> names = annotatedNames(beans);
+        List<LeaderOnlyComponent> found =
+                new ArrayList<>(names.stream().map(this::createComponent).toList());
+        // Spring lists a singleton after those that it depends on, which gives the start order within a phase.
+        List<String> created = List.of(beans.getSingletonNames());
+        found.sort(Comparator.comparingInt(each -> created.indexOf(each.name())));
+        for (ListenerContainer container : listenerIds.isEmpty() ? Set.<ListenerContainer>of() : findContainers()) {
+            container.takeOver();
+            context.addApplicationListener(container);
+            found.add(new LeaderOnlyComponent(container.id(), () -> container, List.of()));
+        }
+        found.sort(Comparator.comparingInt(LeaderOnlyComponent::phase));
+        components = List.copyOf(found);
+        if (!found.isEmpty()) {
+            orderAfterOtherBeans(names);
+        }
+        hasSearched = true;
+    }
+
+    /**
+     * Makes the components start after, and stop before, the other lifecycle beans, even those of the same phase.
+     * Spring starts every bean that another depends on, so this covers only beans that would start anyway: those that
+     * start automatically, and those that a component uses.
+     */
+    private void orderAfterOtherBeans(List<String> componentNames) {
+        Stream.of(beans.getBeanNamesForType(Lifecycle.class, false, false))
+                .filter(name -> !name.equals(LeaderOnlyComponents.BEAN_NAME) && !componentNames.contains(name))
+                .filter(name -> components.stream().anyMatch(each -> each.uses(name))
+                        || (beans.isTypeMatch(name, SmartLifecycle.class)
+                                && beans.getBean(name, SmartLifecycle.class).isAutoStartup()))
+                .forEach(name -> beans.registerDependentBean(name, LeaderOnlyComponents.BEAN_NAME));
+    }
+
+    private LeaderOnlyComponent createComponent(String name) {
+        String target = targetName(name);
+        if (!(beans.getBean(target) instanceof Lifecycle bean)
+                || !beans.isSingleton(name)
+                || beans.getBean(target) != bean) {
+            throw new SettingException(
+                    "the bean '" + name + "' is @LeaderOnly, but is not a singleton with a lifecycle",
+                    "implement SmartLifecycle, or put the annotation on its methods; for a message listener use"
+                            + " regente.listeners");
+        }
+        if (!beans.findAnnotationOnBean(target, LeaderOnly.class).group().isEmpty()) {
+            throw new SettingException(
+                    "the component '" + name + "' has a group, but only scheduled methods can have one",
+                    "remove the group. To give the component a leader of its own, run it in an application"
+                            + " with another regente.cluster");
+        }
+        if (beans.findAnnotationOnBean(target, LeaderOnly.class).exactlyOnce()) {
+            throw SettingException.exactlyOnceImpossible(
+                    name, "it is a lifecycle bean, not a scheduled method", "put the attribute on a scheduled method");
+        }
+        boolean isSkippedBySpring = beans.getBean("lifecycleProcessor") instanceof Processor;
+        if (!isSkippedBySpring && bean instanceof SmartLifecycle smart && smart.isAutoStartup()) {
+            throw new SettingException(
+                    "this application's lifecycleProcessor would start the @LeaderOnly bean '" + name
+                            + "' on every node",
+                    "put @LeaderOnly on its @Bean method if that returns an interface; otherwise let its isAutoStartup()"
+                            + " return false");
+        }
+        Supplier<Lifecycle> source = target.equals(name) ? () -> bean : () -> (Lifecycle) beans.getBean(target);
+        return new LeaderOnlyComponent(name, source, List.of(beans.getDependenciesForBean(target)));
+    }
+
+    /** Returns all containers of the listeners in {@code regente.listeners}. */
+    private Set<ListenerContainer> findContainers() {
+        Set<ListenerContainer> found = new LinkedHashSet<>();
+        List<ListenerContainer> all = beans.getBeansOfType(SmartLifecycle.class, false, false).values().stream()
+                .flatMap(registry -> ListenerContainer.allIn(registry).stream())
+                .sorted(Comparator.comparing(ListenerContainer::id))
+                .toList();
+        for (String id : listenerIds) {
+            List<ListenerContainer> named =
+                    all.stream().filter(each -> each.id().equals(id)).toList();
+            if (named.isEmpty()) {
+                throw new SettingException(
+                        "regente.listeners names '" + id + "', but the listener containers have the ids "
+                                + all.stream().map(ListenerContainer::id).toList(),
+                        "correct regente.listeners, or give the listener this id, as in @JmsListener(id = \"" + id
+                                + "\", ...). A @KafkaListener also needs idIsGroup = false, or the id becomes its consumer"
+                                + " group and its offsets are lost. With spring.main.lazy-initialization, its bean needs @Lazy(false)");
+            }
+            found.addAll(named);
+            all.stream().filter(each -> named.stream().anyMatch(each::runsWith)).forEach(found::add);
+        }
+        return found;
+    }
+
+    /**
+     * Warns of a lazy {@link LeaderOnly} bean that the search missed, because its definition did not reveal its class.
+     * Throwing would do harm: Spring creates the bean again at shutdown, and stops no other bean if that fails.
+     */
+    @Override
+    public Object postProcessAfterInitialization(Object bean, String name) {
+        if (hasSearched
+                && beans.containsBeanDefinition(name)
+                && AnnotatedElementUtils.hasAnnotation(AopProxyUtils.ultimateTargetClass(bean), LeaderOnly.class)
+                && components.stream().noneMatch(each -> each.name().equals(publicName(name)))) {
+            LOG.warn(
+                    "the @LeaderOnly bean '{}' is created after the application's start, and never runs: put @LeaderOnly on"
+                            + " its @Bean method",
+                    publicName(name));
+        }
+        return bean;
+    }
+
+    @Override
+    public void stop() {}
+
+    /** Stays true after a stop, so that a restarted context does not search again. */
+    @Override
+    public boolean isRunning() {
+        return hasSearched;
+    }
+
+    @Override
+    public int getPhase() {
+        return Integer.MIN_VALUE;
+    }
+}

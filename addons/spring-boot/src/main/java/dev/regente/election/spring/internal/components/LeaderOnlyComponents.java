@@ -1,0 +1,305 @@
+package dev.regente.election.spring.internal.components;
+
+import static dev.regente.election.spring.internal.components.LeaderOnlyComponent.hasElapsed;
+
+import dev.regente.election.Election;
+import dev.regente.election.Eligibility;
+import dev.regente.election.Lead;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.Safety;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import dev.regente.election.spring.internal.groups.JobGroup;
+import dev.regente.election.spring.internal.groups.RunningWork;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.SmartLifecycle;
+
+/**
+ * Starts the {@link LeaderOnly} components when this node is elected, and stops them when its leadership ends. A
+ * dedicated thread watches the leadership, because the election's callbacks must not block and may be delayed by the
+ * application. Until they have stopped, the components count as {@link RunningWork}, for which a graceful transfer
+ * waits.
+ */
+public final class LeaderOnlyComponents implements SmartLifecycle, DisposableBean {
+    public static final String BEAN_NAME = "regenteComponents";
+
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    /** How often the leadership is checked without a notification. A fake election in a test sends none. */
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /**
+     * How long this node stays out of the election after stepping down: long enough for connected nodes to elect
+     * another leader.
+     */
+    private static final Duration STEP_DOWN = Duration.ofSeconds(2);
+
+    private final ComponentFinder finder;
+    private final ObjectProvider<LeaderElection> elections;
+    private final JobGroup group;
+    private final Duration timeout;
+    private final Semaphore changes = new Semaphore(0);
+
+    private volatile boolean running;
+    private volatile @Nullable Thread thread;
+    /** A message that names the components whose stop has timed out, or null. */
+    private volatile @Nullable String stuck;
+    /** The leadership in which all components that can start have started, or null. */
+    private volatile @Nullable Lead startedIn;
+
+    /** Whether this node has stepped down for a failed start, and no leadership has started all components since. */
+    private boolean hasSteppedDown;
+
+    public LeaderOnlyComponents(
+            ComponentFinder finder, ObjectProvider<LeaderElection> elections, JobGroup group, Duration timeout) {
+        this.finder = finder;
+        this.elections = elections;
+        this.group = group;
+        this.timeout = timeout;
+    }
+
+    List<String> names() {
+        return finder.components().stream().map(LeaderOnlyComponent::name).toList();
+    }
+
+    /** Makes the watcher thread check the leadership now. Does not block. */
+    public void wake() {
+        changes.release();
+    }
+
+    /** Returns why this process should be restarted: a component does not stop. */
+    public Optional<String> whyStuck() {
+        return Optional.ofNullable(stuck);
+    }
+
+    public Optional<String> whyNotRunning() {
+        return whyStuck().or(() -> finder.components().stream()
+                .flatMap(each -> each.failure().stream())
+                .reduce((first, second) -> first + "; " + second));
+    }
+
+    /** Returns the components that have finished or were stopped by others, although this node leads. */
+    public List<String> ended() {
+        return finder.components().stream()
+                .filter(LeaderOnlyComponent::hasEnded)
+                .map(LeaderOnlyComponent::name)
+                .toList();
+    }
+
+    /**
+     * Returns whether this node may lead. A leader whose component does not stop keeps its leadership, so that no other
+     * node starts the same component. It is not elected again, though.
+     */
+    public Eligibility eligibility() {
+        Lead lead = startedIn;
+        return whyStuck()
+                .map(why ->
+                        lead != null && lead.isValid() ? Eligibility.notEligible(why) : Eligibility.mustNotLead(why))
+                .orElse(Eligibility.eligible());
+    }
+
+    @Override
+    public void start() {
+        running = true;
+        if (!names().isEmpty()) {
+            if (elections.getIfAvailable() == null) {
+                throw SettingException.noElection("the components " + names());
+            }
+            LeaderElection election = elections.getObject();
+            group.markUsed();
+            Thread watcher = new Thread(() -> watch(election), "regente-components");
+            // keeps a follower's JVM alive, as the threads of its listeners would
+            watcher.setDaemon(false);
+            thread = watcher;
+            watcher.start();
+        }
+    }
+
+    private void watch(LeaderElection election) {
+        try {
+            while (running) {
+                try {
+                    runOneLeadership(election);
+                } catch (RuntimeException | Error e) {
+                    LOG.error(
+                            "unexpected error while starting or stopping the components {}; trying again", names(), e);
+                }
+                awaitChange(null);
+            }
+        } catch (InterruptedException e) {
+            // The application is shutting down, and its stop timeout has passed.
+            finder.components().forEach(this::stopAtOnce);
+        }
+    }
+
+    private void runOneLeadership(LeaderElection election) throws InterruptedException {
+        finder.components().forEach(each -> each.stopIfStartedByOthers(this::wake));
+        stopAll(null);
+        Lead lead = election.lead().orElse(null);
+        if (lead == null || !group.work().begin(String.join(", ", names()))) {
+            return;
+        }
+        boolean mayStepDown = !hasSteppedDown
+                && election instanceof Election real
+                && real.config().safety() != Safety.CLASSIC;
+        boolean stepsDown;
+        try {
+            stepsDown = !runAll(lead, mayStepDown);
+            stopAll(lead);
+        } finally {
+            group.work().end();
+        }
+        if (stepsDown && lead.isValid()) {
+            stepDown((Election) election, lead);
+        }
+    }
+
+    private boolean shouldRun(Lead lead) {
+        return running && lead.isValid() && !group.work().isPaused();
+    }
+
+    /**
+     * Starts the components one after the other, and blocks for as long as they should run. A component that cannot
+     * start delays only those that depend on it.
+     *
+     * @return false if a component could not start and {@code mayStepDown} is set
+     */
+    private boolean runAll(Lead lead, boolean mayStepDown) throws InterruptedException {
+        List<LeaderOnlyComponent> all = finder.components();
+        while (shouldRun(lead)) {
+            all.forEach(each -> each.interruptStartAfter(timeout));
+            List<LeaderOnlyComponent> missing =
+                    all.stream().filter(each -> !each.hasStarted()).toList();
+            if (missing.isEmpty()) {
+                hasSteppedDown = false;
+            }
+            long trying =
+                    missing.stream().filter(LeaderOnlyComponent::shouldRun).count();
+            long failed =
+                    missing.stream().filter(each -> each.failure().isPresent()).count();
+            if (failed > 0 && mayStepDown) {
+                return false;
+            }
+            if (trying == failed) {
+                missing.stream()
+                        .filter(each ->
+                                !each.shouldRun() && missing.stream().noneMatch(other -> each.uses(other.name())))
+                        .findFirst()
+                        .ifPresentOrElse(next -> next.start(this::wake), () -> startedIn = lead);
+            }
+            awaitChange(lead);
+        }
+        return true;
+    }
+
+    /**
+     * Stops the components in reverse order while the leadership lasts, and all at once after it. Returns when all have
+     * stopped.
+     */
+    private void stopAll(@Nullable Lead lead) throws InterruptedException {
+        long began = System.nanoTime();
+        List<LeaderOnlyComponent> remaining = new ArrayList<>(finder.components());
+        Collections.reverse(remaining);
+        remaining.removeIf(LeaderOnlyComponent::hasStopped);
+        if (!remaining.isEmpty() && lead != null && !lead.isValid()) {
+            LOG.warn(
+                    "leadership was lost while the components {} were running, so the next leader may start"
+                            + " them before they have stopped here",
+                    names());
+        }
+        while (!remaining.isEmpty()) {
+            if (stuck == null && hasElapsed(timeout, began)) {
+                stuck = remaining.stream().map(LeaderOnlyComponent::name).toList()
+                        + " did not stop within regente.stop-timeout, " + timeout.toMillis() + " ms";
+                LOG.error("{}. This node cannot be elected until they have stopped; restart it if they hang", stuck);
+            }
+            if (lead == null || !lead.isValid() || stuck != null) {
+                remaining.forEach(this::stopAtOnce);
+            } else {
+                remaining.get(0).stop();
+            }
+            awaitChange(lead);
+            remaining.removeIf(LeaderOnlyComponent::hasStopped);
+        }
+        stuck = null;
+    }
+
+    private void stopAtOnce(LeaderOnlyComponent component) {
+        component.stop();
+        component.interruptStart();
+    }
+
+    /**
+     * Steps down after a failed start, so that another node can try. This happens only once, because a node without a
+     * successor would otherwise keep interrupting its own jobs.
+     */
+    private void stepDown(Election election, Lead lead) {
+        LOG.warn("a @LeaderOnly component cannot start, so this node steps down to let another node try."
+                + " If it is elected again, it stays the leader and keeps retrying");
+        hasSteppedDown = true;
+        group.drainBeforeStepDown(lead);
+        // Followers without a connection notice the change only when they read the lease store, three or four times in
+        // a lease.
+        Duration unnoticed = election.port() == 0 ? election.config().lease().dividedBy(2) : Duration.ZERO;
+        election.stepDown(Collections.max(List.of(STEP_DOWN, unnoticed)));
+    }
+
+    /** Waits for {@link #wake}, the end of the lease, or the next poll. */
+    private void awaitChange(@Nullable Lead lead) throws InterruptedException {
+        long remaining = lead == null ? 0 : lead.remaining().toNanos();
+        if (changes.tryAcquire(
+                remaining > 0 ? Math.min(remaining, POLL.toNanos()) : POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+            changes.drainPermits();
+        }
+    }
+
+    /**
+     * Blocks until the components have stopped. This is the first phase of a shutdown, so the beans that they use still
+     * work.
+     */
+    @Override
+    public void stop() {
+        running = false;
+        Thread watcher = thread;
+        if (watcher == null) {
+            return;
+        }
+        thread = null;
+        wake();
+        try {
+            TimeUnit.NANOSECONDS.timedJoin(watcher, TimeUnit.NANOSECONDS.convert(timeout));
+            if (watcher.isAlive()) {
+                LOG.error(
+                        "the components {} have not all stopped after {} s, and another node may start them too."
+                                + " To wait longer, raise regente.stop-timeout",
+                        names(),
+                        timeout.toSeconds());
+                watcher.interrupt();
+                watcher.join(1000);
+            }
+        } catch (InterruptedException e) {
+            watcher.interrupt();
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Stops the components after a failed start of the context, in which case Spring does not call {@link #stop}. */
+    @Override
+    public void destroy() {
+        stop();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+}

@@ -1,0 +1,200 @@
+package dev.regente.election.spring.internal.components;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Adapts a message listener container of JMS, Kafka or RabbitMQ, so that it counts as running until its last handler
+ * has returned. The three libraries share no type, and the application brings its own versions of them, so their
+ * methods are called by reflection.
+ */
+public final class ListenerContainer implements SmartLifecycle, ApplicationListener<ApplicationEvent> {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    /**
+     * The reasons of Kafka's {@code ConsumerStoppedEvent} for which neither the application nor an error handler is
+     * responsible.
+     */
+    private static final Set<String> FATAL_REASONS = Set.of("AUTH", "ERROR", "FENCED", "NO_OFFSET");
+
+    private final String id;
+    private final SmartLifecycle container;
+    private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
+
+    private ListenerContainer(String id, SmartLifecycle container) {
+        this.id = id;
+        this.container = container;
+    }
+
+    /** Returns the containers of a bean, or none if it is no registry of listeners. */
+    static List<ListenerContainer> allIn(Object registry) {
+        Collection<?> ids = call(registry, "getListenerContainerIds") instanceof Collection<?> all ? all : List.of();
+        return ids.stream()
+                .map(id ->
+                        new ListenerContainer((String) id, (SmartLifecycle) call(registry, "getListenerContainer", id)))
+                .toList();
+    }
+
+    /**
+     * Warns of a {@link LeaderOnly} method that receives messages, because followers would drop them. This is not an
+     * error, since each instance may have its own subscription.
+     */
+    public static void warnIfListener(Class<?> type, Method method) {
+        if (MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream()
+                .anyMatch(each -> each.getType().getSimpleName().matches("(Jms|Kafka|Rabbit)(Listener|Handler)s?"))) {
+            LOG.warn(
+                    "{}.{} is a message listener and @LeaderOnly, so followers receive its messages and drop them. Unless"
+                            + " each instance gets its own copy of each message, remove @LeaderOnly and add the id of the"
+                            + " listener to regente.listeners",
+                    type.getSimpleName(),
+                    method.getName());
+        }
+    }
+
+    String id() {
+        return id;
+    }
+
+    /**
+     * Returns whether this container must run together with the given one, because it reads one of that listener's
+     * Kafka retry or dead-letter topics. A container that the application has switched off with
+     * {@code autoStartDltHandler} does not.
+     */
+    boolean runsWith(ListenerContainer main) {
+        return main.id.equals(call(container, "getMainListenerId"))
+                && (container.isAutoStartup() || !main.container.isAutoStartup());
+    }
+
+    /** Keeps the registry from starting the container, and lets its stop end with the message that is being handled. */
+    void takeOver() {
+        call(container, "setAutoStartup", false);
+        if (container.isAutoStartup()) {
+            throw new SettingException(
+                    "the listener container '" + id + "' would start on every node",
+                    "switch off autoStartup in its factory");
+        }
+        // By default RabbitMQ's container requeues the message and reports its stop after 5 s. It adds this timeout to
+        // the current time, so the value must not overflow.
+        call(container, "setShutdownTimeout", Long.MAX_VALUE / 2);
+        // Kafka's container would first handle the rest of its last poll, which has up to 500 records.
+        call(call(container, "getContainerProperties"), "setStopImmediate", true);
+        MessageRequeuing.configure(id, container);
+    }
+
+    @Override
+    public void onApplicationEvent(ApplicationEvent event) {
+        String type = event.getClass().getSimpleName();
+        if (type.equals("ListenerContainerConsumerFailedEvent")) {
+            if (event.getSource() == container && Boolean.TRUE.equals(call(event, "isFatal"))) {
+                fatalError.set(String.valueOf(call(event, "getReason")));
+            }
+        } else if (type.equals("ConsumerStoppedEvent") && call(event, "getContainer", Object.class) == container) {
+            String reason = String.valueOf(call(event, "getReason"));
+            if (FATAL_REASONS.contains(reason)) {
+                fatalError.set(reason);
+            }
+        }
+    }
+
+    /**
+     * Returns the fatal error that has stopped the container, or null. A container may report the error only after it
+     * has stopped. If the container is running again, the error is cleared.
+     */
+    @Nullable
+    String pollFatalError() {
+        String reported = fatalError.get();
+        if (container.isRunning()) {
+            // the application has started the container again, and may later stop it on purpose
+            fatalError.compareAndSet(reported, null);
+            return null;
+        }
+        return reported;
+    }
+
+    /** Whether an error has stopped the container. Only Kafka's containers tell that from a stop by the application. */
+    boolean hasStoppedAbnormally() {
+        return !container.isRunning() && Boolean.FALSE.equals(call(container, "isInExpectedState"));
+    }
+
+    @Override
+    public void start() {
+        fatalError.set(null);
+        container.start();
+    }
+
+    @Override
+    public void stop() {
+        container.stop();
+    }
+
+    @Override
+    public void stop(Runnable onEnd) {
+        // JMS's container never calls back if it is stopped before its first consumer runs
+        if (!container.isRunning() || call(container, "getScheduledConsumerCount") != null) {
+            container.stop();
+            whenIdle(onEnd);
+        } else {
+            container.stop(() -> whenIdle(onEnd));
+            // RabbitMQ's direct container does not call back in that case either, and only its field "started" reveals
+            // it.
+            boolean isDirect = container.getClass().getSimpleName().equals("DirectMessageListenerContainer");
+            DirectFieldAccessor fields = new DirectFieldAccessor(container);
+            if (isDirect
+                    && fields.isReadableProperty("started")
+                    && Boolean.FALSE.equals(fields.getPropertyValue("started"))) {
+                onEnd.run();
+            }
+        }
+    }
+
+    private void whenIdle(Runnable action) {
+        if (hasActiveConsumers()) {
+            CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS).execute(() -> whenIdle(action));
+        } else {
+            action.run();
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return container.isRunning() || hasActiveConsumers();
+    }
+
+    private boolean hasActiveConsumers() {
+        return (call(container, "getActiveConsumerCount") instanceof Integer count && count > 0)
+                || Boolean.TRUE.equals(call(container, "isChildRunning"));
+    }
+
+    @Override
+    public int getPhase() {
+        return container.getPhase();
+    }
+
+    /**
+     * Calls a method by reflection; the name must not be overloaded. Returns null if the target is null or has no such
+     * method.
+     */
+    static @Nullable Object call(@Nullable Object target, String name, Object... arguments) {
+        Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), name, (Class<?>[]) null);
+        if (method == null) {
+            return null;
+        }
+        ReflectionUtils.makeAccessible(method);
+        return ReflectionUtils.invokeMethod(method, target, arguments);
+    }
+}

@@ -1,0 +1,172 @@
+package dev.regente.election.spring.internal.components;
+
+import static dev.regente.election.spring.internal.components.ListenerContainer.call;
+
+import dev.regente.election.NotLeaderException;
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.LeaderOnly;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+import org.aopalliance.aop.Advice;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.BeanUtils;
+import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ErrorHandler;
+import org.springframework.util.backoff.BackOff;
+import org.springframework.util.backoff.FixedBackOff;
+
+/**
+ * Configures listener containers to return a message to its broker when a fencing check has refused its handler.
+ * Nothing is wrong with such a message, so it must not use up the application's retries, after which it would be
+ * dropped or become a dead letter.
+ */
+final class MessageRequeuing {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    private static final int MAX_CAUSES = 20;
+    private static final long POLL_MILLIS = 100;
+    /** A container stops well within this time after its instance has lost the leadership. */
+    private static final Duration JMS_PAUSE = Duration.ofSeconds(5);
+
+    private static final String KAFKA = "org.springframework.kafka.listener.";
+    private static final int JMS_CLIENT_ACKNOWLEDGE = 2;
+
+    private MessageRequeuing() {}
+
+    /** Installs the requeuing in a container of RabbitMQ, Kafka or JMS. The container must not be running. */
+    static void configure(String id, SmartLifecycle container) {
+        if (call(container, "getAdviceChain") != null) {
+            configureRabbit(container);
+        } else if (call(container, "getContainerProperties") != null) {
+            configureKafka(container);
+        } else if (call(container, "getSessionAcknowledgeMode") != null) {
+            configureJms(id, container);
+        }
+    }
+
+    private static boolean isRefusal(@Nullable Object failure) {
+        return failure instanceof Throwable thrown
+                && Stream.iterate(thrown, Objects::nonNull, Throwable::getCause)
+                        .limit(MAX_CAUSES)
+                        .anyMatch(cause -> cause instanceof NotLeaderException || cause instanceof StaleTokenException);
+    }
+
+    /** Carries a refusal past the application's advice, which would retry and then reject or republish the message. */
+    private static void configureRabbit(SmartLifecycle container) {
+        @SuppressWarnings("ThreadLocalUsage") // removed after each delivery
+        ThreadLocal<Throwable> refusal = new ThreadLocal<>();
+        MethodInterceptor innermost = delivery -> {
+            try {
+                return delivery.proceed();
+            } catch (RuntimeException e) {
+                if (!isRefusal(e)) {
+                    throw e;
+                }
+                refusal.set(e);
+                return null;
+            }
+        };
+        MethodInterceptor outermost = delivery -> {
+            try {
+                Object result = delivery.proceed();
+                if (refusal.get() != null) {
+                    throw (Throwable) create(
+                            container,
+                            "org.springframework.amqp.ImmediateRequeueAmqpException",
+                            Throwable.class,
+                            refusal.get());
+                }
+                return result;
+            } finally {
+                refusal.remove();
+            }
+        };
+        List<Advice> chain = new ArrayList<>(List.of(outermost));
+        chain.addAll(List.of((Advice[]) call(container, "getAdviceChain")));
+        chain.add(innermost);
+        call(container, "setAdviceChain", (Object) chain.toArray(Advice[]::new));
+        // the registry has initialised the container, which has built its proxy from the former chain
+        call(container, "initializeProxy", new DirectFieldAccessor(container).getPropertyValue("delegate"));
+    }
+
+    /**
+     * Gives refusals to an error handler that never gives up; the container then stops without committing the offset.
+     */
+    private static void configureKafka(SmartLifecycle container) {
+        Object applicationHandler = call(container, "getCommonErrorHandler");
+        Object properties = call(container, "getContainerProperties");
+        boolean isTransactional = call(properties, "getTransactionManager") != null
+                || call(properties, "getKafkaAwareTransactionManager") != null;
+        if (applicationHandler == null && isTransactional) {
+            return; // an error handler would prevent the rollback of Kafka's transaction
+        }
+        Object usual = applicationHandler != null
+                ? applicationHandler
+                : BeanUtils.instantiateClass(load(container, KAFKA + "DefaultErrorHandler"));
+        Object retryForever = create(
+                container,
+                KAFKA + "DefaultErrorHandler",
+                BackOff.class,
+                new FixedBackOff(POLL_MILLIS, FixedBackOff.UNLIMITED_ATTEMPTS));
+        ProxyFactory handler =
+                new ProxyFactory(load(container, KAFKA + "CommonErrorHandler"), (MethodInterceptor) handling -> {
+                    Object[] arguments = handling.getArguments();
+                    Method method = handling.getMethod();
+                    Object target = arguments.length > 0 && isRefusal(arguments[0]) ? retryForever : usual;
+                    return AopUtils.invokeJoinpointUsingReflection(target, method, arguments);
+                });
+        call(
+                container,
+                "setCommonErrorHandler",
+                handler.getProxy(container.getClass().getClassLoader()));
+    }
+
+    /**
+     * Pauses the consumer after a refusal until its container has stopped, because the broker counts each redelivery
+     * against the message.
+     */
+    private static void configureJms(String id, SmartLifecycle container) {
+        ErrorHandler applicationHandler = (ErrorHandler) call(container, "getErrorHandler");
+        boolean redelivers = Boolean.TRUE.equals(call(container, "isSessionTransacted"))
+                || call(container, "getTransactionManager") != null
+                || Objects.equals(call(container, "getSessionAcknowledgeMode"), JMS_CLIENT_ACKNOWLEDGE);
+        call(container, "setErrorHandler", (ErrorHandler) failure -> {
+            if (isRefusal(failure) && redelivers) {
+                long began = System.nanoTime();
+                while (container.isRunning() && !LeaderOnlyComponent.hasElapsed(JMS_PAUSE, began)) {
+                    LockSupport.parkNanos(Duration.ofMillis(POLL_MILLIS).toNanos());
+                }
+            } else if (isRefusal(failure)) {
+                LOG.error(
+                        "the listener '{}' has lost a message: this instance is no longer the leader, so the"
+                                + " fence refused the handler, but the message was already acknowledged. Use a transacted"
+                                + " session (spring.jms.listener.session.transacted=true)",
+                        id);
+            }
+            if (applicationHandler != null) {
+                applicationHandler.handleError(failure);
+            } else {
+                LOG.warn("the listener '{}' has failed, and has no ErrorHandler", id, failure);
+            }
+        });
+    }
+
+    private static Object create(Object container, String type, Class<?> parameter, Object argument) {
+        return BeanUtils.instantiateClass(
+                ClassUtils.getConstructorIfAvailable(load(container, type), parameter), argument);
+    }
+
+    private static Class<?> load(Object container, String type) {
+        return ClassUtils.resolveClassName(type, container.getClass().getClassLoader());
+    }
+}

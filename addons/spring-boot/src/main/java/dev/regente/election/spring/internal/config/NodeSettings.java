@@ -1,0 +1,134 @@
+package dev.regente.election.spring.internal.config;
+
+import dev.regente.election.spring.ElectionProperties;
+import dev.regente.election.spring.LeaderOnly;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.core.env.Environment;
+
+/**
+ * Reads {@code regente.*} properties directly from the environment. This is needed where the {@link ElectionProperties}
+ * bean does not exist, where a default depends on other properties, and where Spring Boot's conversion would give the
+ * wrong value.
+ */
+public record NodeSettings(Environment environment) {
+    public static final String DEFAULT_CLUSTER = "application";
+    public static final String DEFAULT_STOP_TIMEOUT = "30s";
+
+    /**
+     * Returns the path that a property names in the file system. Spring Boot would resolve a name such as {@code data}
+     * to a directory on the class path, if there is one.
+     *
+     * @param bound the value as Spring Boot has bound it
+     */
+    @Nullable
+    public Path path(String property, @Nullable Path bound) {
+        String text = environment.getProperty(property);
+        return text == null || text.isEmpty() || text.matches("[a-z]{2,}:.*") ? bound : Path.of(text);
+    }
+
+    /** Whether the application's database confirms leaders. */
+    public boolean usesDatabase() {
+        return read("regente.database", Boolean.class).orElse(false);
+    }
+
+    /** Whether Kubernetes Leases confirm leaders. */
+    public boolean usesKubernetes() {
+        return read("regente.kubernetes", Boolean.class).orElse(false);
+    }
+
+    /** Whether a lease store confirms leaders, and not a majority of peers. */
+    public boolean usesLeaseStore() {
+        return usesDatabase() || usesKubernetes();
+    }
+
+    /** Whether the application asks for an election. A profile can switch it off with an empty value. */
+    public boolean hasElection() {
+        return usesLeaseStore() || !peers().isBlank();
+    }
+
+    /** Returns the peers as one text; empty if there are none. In YAML they may also be a list. */
+    public String peers() {
+        return String.join(",", list("regente.peers"));
+    }
+
+    /** Returns how long a stop of the application waits for running {@link LeaderOnly} methods. */
+    public Duration stopTimeout() {
+        return read("regente.stop-timeout", Duration.class).orElse(DurationStyle.detectAndParse(DEFAULT_STOP_TIMEOUT));
+    }
+
+    /** Returns the directory for the slots of jobs, or null. */
+    @Nullable
+    public Path slots() {
+        return path("regente.slots", read("regente.slots", Path.class).orElse(null));
+    }
+
+    /** Reads a property as Spring Boot does, which names the property in its message if the value is wrong. */
+    public <T> Optional<T> read(String property, Class<T> type) {
+        return Optional.ofNullable(Binder.get(environment).bind(property, type).orElse(null));
+    }
+
+    /** Reads a list, which may also be given as one text with commas; empty if it is not set. */
+    public List<String> list(String property) {
+        return Binder.get(environment)
+                .bind(property, Bindable.listOf(String.class))
+                .orElse(List.of());
+    }
+
+    /**
+     * Returns the name of the cluster. Applications that share a database need names of their own, or they would take
+     * part in one election.
+     */
+    public String cluster() {
+        String given = environment.getProperty("regente.cluster");
+        if (given != null || !usesLeaseStore()) {
+            return given == null ? DEFAULT_CLUSTER : given;
+        }
+        String application = environment.getProperty("spring.application.name", "");
+        if (application.isBlank()) {
+            throw new SettingException(
+                    usesDatabase()
+                            ? "regente.database=true needs a name that tells this application from others in the same database"
+                            : "regente.kubernetes=true needs a name that tells this application from others in the same namespace",
+                    "set spring.application.name, or regente.cluster");
+        }
+        return application;
+    }
+
+    /**
+     * Returns the file that a property names: in the file system if it exists there, otherwise as Spring Boot has bound
+     * it, which may be on the class path.
+     */
+    @Nullable
+    public Path file(String property, @Nullable Path bound) {
+        Path path = path(property, bound);
+        return path != null && !Files.exists(path) ? bound : path;
+    }
+
+    /**
+     * Returns the number of this node: {@code regente.node}, or else the number of the peer whose host is this machine
+     * or pod, or else 1.
+     */
+    public String node() {
+        String host = environment.getProperty("HOSTNAME", "");
+        String given = environment.getProperty("regente.node");
+        if (given != null || host.isEmpty()) {
+            return given == null ? "1" : given.strip();
+        }
+        for (String peer : peers().split(",")) {
+            String[] parts = peer.split("=", 2);
+            String address = parts[parts.length - 1].strip();
+            if (address.startsWith(host + ".") || address.startsWith(host + ":")) {
+                return parts[0].strip();
+            }
+        }
+        return "1";
+    }
+}

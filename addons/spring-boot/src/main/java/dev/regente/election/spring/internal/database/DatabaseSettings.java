@@ -1,0 +1,143 @@
+package dev.regente.election.spring.internal.database;
+
+import dev.regente.election.JdbcRegister;
+import dev.regente.election.fencing.JdbcGuard;
+import dev.regente.election.lease.Candidate;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.schedule.JdbcSlots;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.ElectionProperties;
+import dev.regente.election.spring.internal.config.NodeSettings;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import javax.sql.DataSource;
+import org.springframework.core.env.Environment;
+
+/**
+ * Creates the lease store, the slot store and the fencing guards on the application's database, as properties such as
+ * {@code regente.schema} configure them. Slots and guards also work when the starter does not create the election.
+ */
+public record DatabaseSettings(NodeSettings settings, ApplicationDatabase database) {
+    /** The properties that name the application's schema. Its migrations may have created Regente's tables there. */
+    private static final List<String> APPLICATION_SCHEMAS =
+            List.of("spring.flyway.default-schema", "spring.flyway.schemas", "spring.liquibase.default-schema");
+
+    private static final String HIBERNATE_SCHEMA = "spring.jpa.properties.hibernate.default_schema";
+    /** The key of the rows that are written to check dedicated connections. */
+    private static final String CHECK_KEY = "regente-connection-check";
+
+    public DatabaseSettings(Environment environment, ApplicationDatabase database) {
+        this(new NodeSettings(environment), database);
+    }
+
+    /**
+     * Returns the lease store. It has three connections: one for the application's election, one for job groups, and a
+     * spare for when one of them hangs.
+     */
+    public JdbcRegister leaseStore(ElectionProperties properties) {
+        DedicatedConnections connections = database.connections("elections", 3, (dedicated, random) -> {
+            LeaseStore.Session session =
+                    leaseStore(dedicated.dataSource(), properties).open(CHECK_KEY);
+            Candidate row = new Candidate((int) (random % Integer.MAX_VALUE) + 1, random, null, 0, "-", "-");
+            Candidate renewed = new Candidate(row.number(), random, null, 1, "-", "-");
+            try {
+                return session.join(row) && dedicated.callOnDedicated(() -> session.renew(renewed));
+            } finally {
+                session.leave(row);
+                session.leave(renewed);
+            }
+        });
+        return leaseStore(connections.dataSource(), properties);
+    }
+
+    private JdbcRegister leaseStore(DataSource connections, ElectionProperties properties) {
+        JdbcRegister leaseStore = JdbcRegister.of(connections);
+        leaseStore = schema().map(leaseStore::inSchema).orElse(leaseStore);
+        for (String schema : applicationSchemas()) {
+            leaseStore = leaseStore.orInSchema(schema);
+        }
+        leaseStore = createsTables() ? leaseStore : leaseStore.neverCreateTables();
+        leaseStore = properties.openPort() ? leaseStore : leaseStore.withoutPort();
+        String address = properties.reachableAt();
+        return address == null || address.isBlank() ? leaseStore : leaseStore.reachableAt(address);
+    }
+
+    /** Returns the store of slots, whose statements belong to no transaction of the application. */
+    public JdbcSlots slots() {
+        DedicatedConnections connections = database.connections("jobs", 3, (dedicated, random) -> {
+            JdbcSlots slots = slots(dedicated.dataSource());
+            Slot row = new Slot(Instant.EPOCH, random, false);
+            return slots.replace(CHECK_KEY, slots.read(CHECK_KEY).orElse(null), row)
+                    && dedicated.callOnDedicated(
+                            () -> slots.replace(CHECK_KEY, row, new Slot(Instant.EPOCH, random, true)));
+        });
+        return slots(connections.dataSource());
+    }
+
+    private JdbcSlots slots(DataSource connections) {
+        JdbcSlots slots = SlotStore.inDatabase(connections);
+        slots = schema().map(slots::inSchema).orElse(slots);
+        for (String schema : applicationSchemas()) {
+            slots = slots.orInSchema(schema);
+        }
+        slots = createsTables() ? slots : slots.neverCreateTables();
+        return settings.usesDatabase() ? slots.inCluster(settings.cluster()) : slots;
+    }
+
+    public JdbcGuard guard(String resource) {
+        JdbcGuard guard = schema().map(JdbcGuard.of(resource)::inSchema).orElse(JdbcGuard.of(resource));
+        return createsTables() ? guard : guard.neverCreateTables();
+    }
+
+    /**
+     * Returns the connection on which a new token is first stored (<em>sealed</em>). The caller is in a transaction,
+     * and so already holds a connection of the application's pool.
+     */
+    public DedicatedConnections sealConnections() {
+        return database.connections("fences", 1, (dedicated, random) -> {
+            JdbcGuard guard = guard(CHECK_KEY);
+            guard.prepare(dedicated.dataSource());
+            // a token can only grow
+            long token = highest(guard, dedicated.dataSource()) + 1 + random % Integer.MAX_VALUE;
+            guard.seal(dedicated.dataSource(), token, fenceTimeout());
+            return dedicated.callOnDedicated(() -> highest(guard, dedicated.dataSource()) == token);
+        });
+    }
+
+    private static long highest(JdbcGuard guard, DataSource connections) throws SQLException {
+        try (Connection connection = connections.getConnection()) {
+            return guard.highest(connection);
+        }
+    }
+
+    public Duration fenceTimeout() {
+        return settings.read("regente.fence-timeout", Duration.class).orElse(Duration.ofSeconds(5));
+    }
+
+    private Optional<String> schema() {
+        return settings.read("regente.schema", String.class).filter(name -> !name.isBlank());
+    }
+
+    private boolean createsTables() {
+        return settings.read("regente.create-tables", Boolean.class).orElse(true);
+    }
+
+    /**
+     * Returns the schemas that the application names. Of a list only the first counts, because Flyway migrates that
+     * one.
+     */
+    private List<String> applicationSchemas() {
+        Stream<String> migrated = APPLICATION_SCHEMAS.stream()
+                .flatMap(property -> settings.list(property).stream().limit(1));
+        return Stream.concat(migrated, Stream.of(settings.environment().getProperty(HIBERNATE_SCHEMA, "")))
+                .filter(name -> !name.isBlank())
+                .distinct()
+                .toList();
+    }
+}

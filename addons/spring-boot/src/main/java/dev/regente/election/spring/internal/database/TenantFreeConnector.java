@@ -1,0 +1,72 @@
+package dev.regente.election.spring.internal.database;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens connections on a new thread that has no thread-local state. A {@code DataSource} may route by the tenant of the
+ * calling thread, and a job may have left a tenant there.
+ */
+public final class TenantFreeConnector {
+    private TenantFreeConnector() {}
+
+    static Connection connect(DataSource database) throws SQLException {
+        return call(() -> {
+            Connection connection = database.getConnection();
+            try {
+                connection.getMetaData(); // a lazy proxy chooses its database only now
+                return connection;
+            } catch (SQLException | RuntimeException e) {
+                connection.close();
+                throw e;
+            }
+        });
+    }
+
+    /**
+     * Opens a resource on a new thread, and waits for it. If the caller is interrupted first, the resource is closed
+     * again.
+     */
+    public static <T extends @Nullable AutoCloseable> T call(Callable<T> opening) throws SQLException {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        start(() -> {
+            try {
+                T resource = opening.call();
+                if (!result.complete(resource) && resource != null) {
+                    resource.close();
+                }
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        });
+        try {
+            return result.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            if (result.cancel(false) || result.isCompletedExceptionally()) {
+                throw new SQLException("interrupted while waiting for a database connection", e);
+            }
+            return result.join();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof SQLException failure
+                    ? failure
+                    : new SQLException(
+                            e.getCause()
+                                    + ". If the DataSource routes by tenant, it must also serve a thread without one:"
+                                    + " give it a default target, or mark another DataSource as @Primary",
+                            e.getCause());
+        }
+    }
+
+    static void start(Runnable work) {
+        Thread thread = new Thread(null, work, "regente-connect", 0, false);
+        thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
+        thread.setDaemon(true);
+        thread.start();
+    }
+}

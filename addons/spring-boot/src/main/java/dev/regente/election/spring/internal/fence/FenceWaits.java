@@ -1,0 +1,50 @@
+package dev.regente.election.spring.internal.fence;
+
+import dev.regente.election.spring.TransactionFence;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import org.springframework.stereotype.Component;
+
+/**
+ * Tracks, for the health indicator, the resources whose row lock the {@link TransactionFence} is waiting for. A long
+ * wait that failed stays listed for a minute. Thread-safe.
+ */
+@Component("dev.regente.election.spring.FenceWaits") // the released name of the bean
+public final class FenceWaits {
+    private static final long LONG_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Map<String, Long> waitingSince = new ConcurrentHashMap<>();
+
+    /** Runs work that locks the row of a resource, and lists the resource as waiting meanwhile. */
+    <T> T track(String resource, Supplier<T> work) {
+        long began = System.nanoTime();
+        long first = waitingSince.computeIfAbsent(resource, any -> began);
+        try {
+            T result = work.get();
+            waitingSince.remove(resource);
+            return result;
+        } catch (RuntimeException e) {
+            int minutes = System.nanoTime() - began < LONG_WAIT_NANOS ? 0 : 1;
+            CompletableFuture.delayedExecutor(minutes, TimeUnit.MINUTES, Runnable::run)
+                    .execute(() -> waitingSince.remove(resource, first));
+            throw e;
+        }
+    }
+
+    public Optional<String> whyBlocked() {
+        long now = System.nanoTime();
+        List<String> names = waitingSince.entrySet().stream()
+                .filter(it -> now - it.getValue() > LONG_WAIT_NANOS)
+                .map(Map.Entry::getKey)
+                .toList();
+        return names.isEmpty()
+                ? Optional.empty()
+                : Optional.of("fenced transactions are waiting for the row locks of " + names
+                        + " in regente_fencing: check whether an earlier leader is paused in a transaction");
+    }
+}

@@ -1,0 +1,201 @@
+package dev.regente.election.spring.internal.fence;
+
+import dev.regente.election.NotLeaderException;
+import dev.regente.election.fencing.StaleTokenException;
+import dev.regente.election.spring.TransactionFence;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Iterator;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.jdbc.datasource.ConnectionHolder;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionSynchronizationUtils;
+
+/**
+ * Checks the fencing token for one call of the {@link TransactionFence} in one transaction. The check runs when the
+ * transaction begins to commit, or at once if the commit is already under way. After a refusal nothing of the
+ * transaction is committed, even if the application catches the exception. Used by one thread.
+ */
+final class FencedTransaction implements TransactionSynchronization {
+    private final ConnectionHolder holder;
+    private final Connection connection;
+    private final BooleanSupplier markRollbackOnly;
+    /** The method in which the commit is running, such as {@code beforeCommit}; null if the commit has not begun. */
+    private final @Nullable String commitStep = findCommitStep();
+
+    private Check check = isDuringCommit -> () -> {};
+    /** Restores the connection's idle timeout. Null until the token has passed its check. */
+    private @Nullable Runnable endIdleLimit;
+
+    private @Nullable RuntimeException refusal;
+
+    /** Checks the token and locks the guard's row. */
+    @FunctionalInterface
+    interface Check {
+        /**
+         * Returns the action that restores the connection after the transaction.
+         *
+         * @param isDuringCommit whether the fence was called when the commit was already under way
+         */
+        Runnable run(boolean isDuringCommit);
+    }
+
+    private FencedTransaction(ConnectionHolder holder, BooleanSupplier markRollbackOnly) {
+        this.holder = holder;
+        this.markRollbackOnly = markRollbackOnly;
+        this.connection = holder.getConnection();
+    }
+
+    /**
+     * Registers a new instance with the current transaction, which has this connection.
+     *
+     * @param markRollbackOnly marks the transaction as rollback-only through its manager, and returns false if no
+     *     manager was found
+     */
+    static FencedTransaction register(ConnectionHolder holder, BooleanSupplier markRollbackOnly) {
+        FencedTransaction transaction = new FencedTransaction(holder, markRollbackOnly);
+        TransactionSynchronizationManager.registerSynchronization(transaction);
+        return transaction;
+    }
+
+    /** Stores the token so that older leaders are shut out, and arranges for it to be checked again at the commit. */
+    void fence(Runnable seal, Check atCommit) {
+        check = atCommit;
+        try {
+            seal.run();
+            if (commitStep != null) {
+                endIdleLimit = check.run(true);
+            }
+        } catch (RuntimeException e) {
+            // after any other failure of the seal, the check at the commit still decides
+            if (commitStep != null || e instanceof StaleTokenException || e instanceof NotLeaderException) {
+                refuse(e);
+            }
+            throw e;
+        }
+    }
+
+    /** Makes sure that the transaction does not commit. */
+    void refuse(RuntimeException reason) {
+        refusal = reason;
+        boolean isUndoneByCallback = commitStep == null
+                || commitStep.equals("afterCommit")
+                || (commitStep.equals("beforeCommit") && markRollbackOnly.getAsBoolean());
+        if (!isUndoneByCallback) {
+            rollBackAndClose();
+        }
+    }
+
+    /**
+     * Rolls back and closes the connection, which then can neither write nor commit. This is the last resort, because
+     * the caller gets an error about the connection instead of the refusal.
+     */
+    private void rollBackAndClose() {
+        rollBack();
+        try {
+            connection.close();
+        } catch (SQLException e) {
+            refusal.addSuppressed(e);
+        }
+    }
+
+    /**
+     * Rolls back after a refusal during the commit. Spring's JDBC manager ignores a rollback-only mark at that stage,
+     * so the transaction must be empty. If later callbacks could still write, the connection is closed too.
+     */
+    @Override
+    public void beforeCompletion() {
+        if (refusal != null && commitStep != null) {
+            List<TransactionSynchronization> callbacks = TransactionSynchronizationManager.getSynchronizations();
+            if (callbacks.get(callbacks.size() - 1) instanceof FencedTransaction) {
+                rollBack();
+            } else {
+                rollBackAndClose();
+            }
+        }
+    }
+
+    @Override
+    public void beforeCommit(boolean readOnly) {
+        if (refusal != null) {
+            throw refusal;
+        }
+        if (endIdleLimit == null) {
+            endIdleLimit = check.run(false);
+        }
+    }
+
+    @Override
+    public void afterCompletion(int status) {
+        // Spring rolls back only a transaction that it has begun. A method that is called after a commit merely joins
+        // the connection, and its writes would be committed when auto-commit is restored.
+        if (endIdleLimit == null) {
+            rollBack();
+        } else {
+            endIdleLimit.run();
+        }
+    }
+
+    private void rollBack() {
+        holder.setRollbackOnly();
+        try {
+            if (!connection.isClosed() && !connection.getAutoCommit()) {
+                connection.rollback();
+            }
+        } catch (SQLException e) {
+            // a broken connection commits nothing
+        }
+    }
+
+    /**
+     * Returns the name of the callback in which the current transaction's commit is running, or null if the commit has
+     * not begun. Once it has, Spring does not call {@link #beforeCommit} of a newly registered callback, so the token
+     * would never be checked.
+     *
+     * <p>This walks the stack, because nothing else is as safe. Spring has no query for the stage of a commit. Its
+     * {@code TransactionExecutionListener} exists only since 6.1, and is called only after the {@code beforeCommit}
+     * callbacks. A callback of our own would have to be registered in advance, in every transaction of every manager.
+     * The stack is reliable, because application code runs below a transaction manager only as a callback.
+     */
+    private static @Nullable String findCommitStep() {
+        List<TransactionSynchronization> registered = TransactionSynchronizationManager.getSynchronizations();
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(stream -> {
+                    Iterator<StackWalker.StackFrame> frames = stream.iterator();
+                    for (StackWalker.StackFrame callee = frames.next(), caller; frames.hasNext(); callee = caller) {
+                        caller = frames.next();
+                        if (isManager(caller)
+                                && !isManager(callee)
+                                && !isInNewTransaction(caller, callee, registered)) {
+                            return isManagerItself(caller) ? "commit" : callee.getMethodName();
+                        }
+                    }
+                    return null;
+                });
+    }
+
+    private static boolean isManager(StackWalker.StackFrame frame) {
+        return isManagerItself(frame) || frame.getDeclaringClass() == TransactionSynchronizationUtils.class;
+    }
+
+    private static boolean isManagerItself(StackWalker.StackFrame frame) {
+        return frame.getDeclaringClass() == AbstractPlatformTransactionManager.class;
+    }
+
+    /**
+     * Returns whether a running callback has begun another transaction, as with {@code REQUIRES_NEW}. That transaction
+     * has its own list of callbacks, and its commit has not begun.
+     */
+    private static boolean isInNewTransaction(
+            StackWalker.StackFrame caller,
+            StackWalker.StackFrame callback,
+            List<TransactionSynchronization> registered) {
+        return !isManagerItself(caller)
+                && (callback.getMethodName().equals("afterCompletion")
+                        || registered.stream().noneMatch(callback.getDeclaringClass()::isInstance));
+    }
+}

@@ -1,0 +1,217 @@
+package dev.regente.election.spring.internal.groups;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionConfig;
+import dev.regente.election.ElectionRequest;
+import dev.regente.election.Lead;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.schedule.SlotStore.Slot;
+import dev.regente.election.spring.LeaderOnly;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Spreads job groups over the instances. The <em>load</em> of an instance is the number of groups that it leads, the
+ * main one included.
+ *
+ * <p>Each group has a row in the slot store, which its candidates read once per lease. The leader <em>offers</em> the
+ * group by writing its load there. A candidate whose load is lower by two or more replaces that by a <em>claim</em>.
+ * The others then withdraw their candidacy, and the leader steps down between two runs. Each such move makes the loads
+ * more equal, so the moves end. Safety depends on none of this.
+ */
+final class GroupBalancer {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class).onAllThreads();
+    /** A claim that is still unchanged after this many reads is ignored, because its instance may have died. */
+    private static final int MAX_READS_OF_CLAIM = 4;
+
+    private final ElectionConfig config;
+    private final @Nullable SlotStore store;
+    private final JobGroup main;
+    private final BooleanSupplier isEligible;
+    private final List<BalancedGroup> groups = new CopyOnWriteArrayList<>();
+    private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread daemon = new Thread(task, "regente-job-groups");
+        daemon.setDaemon(true);
+        return daemon;
+    });
+
+    /**
+     * Creates and starts the balancer.
+     *
+     * @param store holds the offers and claims. No group moves if it is null, or a custom store that does not accept
+     *     additional rows
+     */
+    GroupBalancer(ElectionConfig config, @Nullable SlotStore store, JobGroup main, BooleanSupplier isEligible) {
+        this.config = config;
+        this.store = store;
+        this.main = main;
+        this.isEligible = isEligible;
+        if (store != null && store.keepsRunsApart()) {
+            long lease = config.lease().toNanos();
+            var unused = thread.scheduleWithFixedDelay(
+                    () -> groups.forEach(BalancedGroup::balance), lease, lease, TimeUnit.NANOSECONDS);
+        }
+    }
+
+    void add(Election election, JobGroup group) {
+        groups.add(new BalancedGroup(election, group));
+    }
+
+    /**
+     * Stops balancing, and withdraws this instance's claims so that others do not wait for it. Blocks for at most a
+     * lease.
+     */
+    void stop() {
+        if (thread.isShutdown()) {
+            return;
+        }
+        thread.execute(() -> groups.forEach(BalancedGroup::withdrawClaim));
+        thread.shutdown();
+        try {
+            var unused = thread.awaitTermination(config.lease().toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private long load() {
+        return groups.stream().filter(BalancedGroup::countsTowardsLoad).count()
+                + (main.isUsed() && main.leads() ? 1 : 0);
+    }
+
+    /**
+     * The content of a group's row: an offer, or a claim with a random number. It is stored in the columns of a slot,
+     * which is a released format.
+     */
+    private record Bid(long load, boolean isClaim, long claimant) {
+        static Bid offer(long load) {
+            return new Bid(load, false, 0);
+        }
+
+        static Bid decode(Slot row) {
+            return new Bid(row.time().toEpochMilli(), !row.done(), row.token());
+        }
+
+        Slot encode() {
+            return new Slot(Instant.ofEpochMilli(load), claimant, !isClaim);
+        }
+    }
+
+    /** This instance's part in the balancing of one group. Used on the balancer's thread. */
+    private final class BalancedGroup {
+        private final Election election;
+        private final JobGroup group;
+        private final String name;
+        private @Nullable Bid seen;
+        private int reads;
+        private @Nullable Bid ownClaim;
+        private boolean isCandidate = true;
+        private boolean hasFailed;
+
+        BalancedGroup(Election election, JobGroup group) {
+            this.election = election;
+            this.group = group;
+            this.name = config.cluster() + "." + election.name();
+        }
+
+        boolean countsTowardsLoad() {
+            return election.isLeader() ? !group.work().isPaused() : ownClaim != null;
+        }
+
+        void balance() {
+            try {
+                negotiate();
+                hasFailed = false;
+            } catch (IOException | SQLException | RuntimeException | OutOfMemoryError e) {
+                setCandidate(true);
+                if (!hasFailed) {
+                    LOG.warn(
+                            "the job group {} cannot be rebalanced between instances for now, and stays where it is:"
+                                    + " {}",
+                            election.name(),
+                            e.toString());
+                }
+                hasFailed = true;
+            }
+        }
+
+        private void negotiate() throws IOException, SQLException {
+            Bid row = store.read(name).map(Bid::decode).orElse(null);
+            reads = row != null && row.equals(seen) ? Math.min(reads, MAX_READS_OF_CLAIM) + 1 : 1;
+            seen = row;
+            boolean isClaimed = row != null && row.isClaim() && reads <= MAX_READS_OF_CLAIM;
+            ownClaim = isClaimed && row.equals(ownClaim) ? ownClaim : null;
+            boolean isForOther = isClaimed && ownClaim == null;
+            setCandidate(!isForOther);
+            Lead lead = election.lead().orElse(null);
+            if (lead != null) {
+                // by the second read, all other candidates have seen the claim
+                boolean moves = isForOther && load() >= row.load() + 2 && (reads == 1 || tryStepDown(lead));
+                Bid offer = Bid.offer(load());
+                if (!moves && !offer.equals(row) && replace(row, offer)) {
+                    setCandidate(true);
+                }
+            } else if (row != null && !row.isClaim() && row.load() >= load() + 2 && isEligible.getAsBoolean()) {
+                Bid claim = new Bid(load(), true, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE));
+                ownClaim = replace(row, claim) ? claim : null;
+            }
+        }
+
+        private boolean replace(@Nullable Bid expected, Bid next) throws IOException, SQLException {
+            return store.replace(name, expected == null ? null : expected.encode(), next.encode());
+        }
+
+        private void setCandidate(boolean candidate) {
+            if (candidate != isCandidate) {
+                isCandidate = candidate;
+                election.control()
+                        .request(new ElectionRequest.Eligible(candidate, "another instance has claimed the group"));
+            }
+        }
+
+        /**
+         * Steps down once the group's running jobs have ended. Gives up and returns false after one lease, because the
+         * group's other jobs are paused meanwhile.
+         */
+        private boolean tryStepDown(Lead lead) {
+            RunningWork work = group.work();
+            work.beginTransfer();
+            try {
+                work.awaitEnd(config.lease());
+                if (!work.names().isEmpty() || !lead.isValid()) {
+                    return false;
+                }
+                LOG.info("the job group {} moves to an instance that leads fewer groups", election.name());
+                work.pauseForRestOf(lead);
+                election.stepDown(Duration.ZERO);
+                return true;
+            } finally {
+                work.endTransfer();
+            }
+        }
+
+        void withdrawClaim() {
+            try {
+                if (ownClaim != null) {
+                    replace(ownClaim, Bid.offer(0));
+                }
+            } catch (IOException | SQLException e) {
+                LOG.debug(
+                        "could not withdraw this instance's claim on the job group {}; it will expire",
+                        election.name(),
+                        e);
+            }
+        }
+    }
+}

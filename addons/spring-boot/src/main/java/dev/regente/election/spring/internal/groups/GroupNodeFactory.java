@@ -1,0 +1,108 @@
+package dev.regente.election.spring.internal.groups;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionConfig;
+import dev.regente.election.ElectionNode;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.lease.LeaseStore;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.spring.ElectionProperties;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.NodeSettings;
+import dev.regente.election.spring.internal.config.SettingException;
+import dev.regente.election.spring.internal.database.ApplicationDatabase;
+import dev.regente.election.spring.internal.database.DatabaseSettings;
+import dev.regente.election.spring.internal.node.ApplicationEligibility;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.env.Environment;
+
+/**
+ * Builds the node that takes part in the elections of job groups. These elections form a separate cluster, because the
+ * application's node supports only a single election. The node opens no port, so groups need no firewall change, and
+ * work beside instances that have no groups.
+ */
+public record GroupNodeFactory(
+        LeaderElection election,
+        ApplicationDatabase database,
+        ElectionProperties properties,
+        Environment environment,
+        ApplicationEligibility eligibility) {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+    /**
+     * The minimum lease if the application elects through {@code regente.peers}, whose usual lease is too short for a
+     * database.
+     */
+    private static final Duration MIN_DATABASE_LEASE = Duration.ofSeconds(3);
+
+    private record WithoutPort(LeaseStore store) implements LeaseStore {
+        @Override
+        public Session open(String cluster) throws IOException {
+            return store.open(cluster);
+        }
+
+        @Override
+        public Settings settings() {
+            Settings given = store.settings();
+            return new Settings(given.name(), given.keepsKey(), false, null, given.interval());
+        }
+
+        @Override
+        public Duration renewalInterval(Duration lease) {
+            return store.renewalInterval(lease);
+        }
+
+        @Override
+        public boolean startsDespite(IOException failure) {
+            return store.startsDespite(failure);
+        }
+    }
+
+    /** Returns a node that is not started; null if there is no lease store, or a mock has replaced the election. */
+    @Nullable
+    ElectionNode build() {
+        if (!(election instanceof Election real)) {
+            return null;
+        }
+        ElectionConfig config = real.config();
+        String cluster = config.cluster();
+        LeaseStore store = config.leaseStore();
+        Duration lease = config.lease();
+        if (store == null) {
+            if (database.find("job groups need", "mark one as @Primary") == null) {
+                LOG.warn("all job groups run on the application's leader, because there is no database for their"
+                        + " elections. To give each group its own leader, add a DataSource");
+                return null;
+            }
+            store = new DatabaseSettings(environment, database).leaseStore(properties);
+            lease = Collections.max(List.of(lease, MIN_DATABASE_LEASE));
+            if (cluster.equals(NodeSettings.DEFAULT_CLUSTER)) {
+                // With peers the cluster may have the default name, but applications that share a database need
+                // distinct names.
+                cluster = environment.getProperty("spring.application.name", cluster);
+            }
+        }
+        try {
+            return Election.builder(cluster + "-job-groups")
+                    .register(new WithoutPort(store))
+                    .bind("127.0.0.1:0")
+                    .heartbeat(config.heartbeat())
+                    .timeout(config.timeout())
+                    .lease(lease)
+                    .maxClockDriftPpm(config.driftPpm())
+                    .eligibleWhen(eligibility::check)
+                    .buildNode();
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(
+                    "job groups need a cluster named " + cluster + "-job-groups, but " + e.getMessage(),
+                    "set a shorter regente.cluster");
+        }
+    }
+
+    boolean wasEligible() {
+        return eligibility.wasEligible();
+    }
+}

@@ -1,0 +1,151 @@
+package dev.regente.election.spring.internal.groups;
+
+import dev.regente.election.Election;
+import dev.regente.election.ElectionNode;
+import dev.regente.election.ElectionStartException;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.internal.config.SettingException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages the job groups of this instance, each of which has its own election. The instance is a candidate for every
+ * group in which it schedules a job. Thread-safe.
+ */
+public final class JobGroups {
+    /**
+     * The pattern of group names. They must be valid in the name of a Kubernetes Lease, and stay distinct in a database
+     * that ignores case.
+     */
+    private static final String NAME = "(?=.{1,30}$)[a-z0-9]+(-[a-z0-9]+)*";
+
+    private final JobGroup main;
+    private final Supplier<@Nullable GroupNodeFactory> factories;
+    private final Supplier<@Nullable SlotStore> stores;
+    private final Duration stopTimeout;
+    private final Map<String, JobGroup> groups = new ConcurrentHashMap<>();
+    private final Map<String, Election> elections = new ConcurrentSkipListMap<>();
+
+    private boolean running;
+    private boolean hasNoStore;
+    private @Nullable ElectionNode node;
+    /** Null unless the node has started. */
+    private @Nullable GroupBalancer balancer;
+
+    public JobGroups(
+            JobGroup main,
+            Supplier<@Nullable GroupNodeFactory> factories,
+            Supplier<@Nullable SlotStore> stores,
+            Duration stopTimeout) {
+        this.main = main;
+        this.factories = factories;
+        this.stores = stores;
+        this.stopTimeout = stopTimeout;
+    }
+
+    /** Returns the group of the application's own election, which has all work without a named group. */
+    public JobGroup main() {
+        return main;
+    }
+
+    /** Returns the elections in which this instance is a candidate, by group. */
+    public Map<String, Election> elections() {
+        return elections;
+    }
+
+    /**
+     * Returns the named group, and creates it if necessary. Returns the main group if the name is empty, or if groups
+     * cannot have elections, as with a fake election.
+     *
+     * @param isScheduled whether this instance schedules the job that asks
+     */
+    public synchronized JobGroup getOrCreate(String name, boolean isScheduled) {
+        if (!name.isEmpty() && !name.matches(NAME)) {
+            throw new SettingException(
+                    "the job group name '" + name + "' is invalid",
+                    "use at most 30 characters: a-z, 0-9 and inner hyphens");
+        }
+        JobGroup group = name.isEmpty() || getOrBuildNode() == null
+                ? main
+                : groups.computeIfAbsent(name, any -> new JobGroup(() -> elections.get(name), stopTimeout));
+        if (isScheduled) {
+            group.markUsed();
+        }
+        if (running) {
+            // The job belongs to a lazy bean, which was created after the start.
+            groups.forEach(this::join);
+        }
+        return group;
+    }
+
+    private @Nullable ElectionNode getOrBuildNode() {
+        if (node == null && !hasNoStore) {
+            GroupNodeFactory factory = factories.get();
+            node = factory == null ? null : factory.build();
+            hasNoStore = node == null;
+        }
+        return node;
+    }
+
+    public synchronized void start() {
+        running = true;
+        groups.forEach(this::join);
+    }
+
+    private void join(String name, JobGroup group) {
+        if (!group.isUsed() || elections.containsKey(name)) {
+            return;
+        }
+        if (balancer == null) {
+            try {
+                getOrBuildNode().start();
+            } catch (ElectionStartException e) {
+                throw new IllegalStateException("the elections of job groups could not start: " + e.getMessage(), e);
+            }
+            balancer = new GroupBalancer(node.config(), stores.get(), main, factories.get()::wasEligible);
+        }
+        group.work().start();
+        Election election = node.election(name).open();
+        elections.put(name, election);
+        balancer.add(election, group);
+    }
+
+    /** Stops new jobs from starting, and leaves the elections of the groups that have no running job. */
+    public synchronized void beginStop() {
+        running = false;
+        groups.values().forEach(group -> group.work().stop());
+        if (balancer != null) {
+            balancer.stop();
+        }
+        elections.forEach((name, election) -> {
+            if (groups.get(name).work().names().isEmpty()) {
+                elections.remove(name);
+                election.close();
+            }
+        });
+    }
+
+    /** Leaves the remaining elections, each when its jobs have ended or the stop timeout has passed. */
+    public void endStop(long beganNanos) {
+        elections.forEach((name, election) -> {
+            groups.get(name).awaitEndOrWarn(stopTimeout.minusNanos(System.nanoTime() - beganNanos));
+            elections.remove(name);
+            election.close();
+        });
+        close();
+    }
+
+    public synchronized void close() {
+        if (balancer != null) {
+            balancer.stop();
+            node.close();
+        }
+        elections.clear();
+        balancer = null;
+        node = null;
+    }
+}

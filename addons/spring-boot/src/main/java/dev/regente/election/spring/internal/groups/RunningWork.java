@@ -1,0 +1,117 @@
+package dev.regente.election.spring.internal.groups;
+
+import dev.regente.election.Lead;
+import dev.regente.election.spring.LeaderOnly;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks the {@link LeaderOnly} work that is running in one group. Before a graceful shutdown or leadership transfer,
+ * it lets the caller pause new work and wait for running work to end. Thread-safe.
+ */
+public final class RunningWork {
+    private static final long RECHECK_NANOS = 500_000_000;
+
+    private final List<Work> works = new ArrayList<>();
+    private boolean stopping;
+    /** The number of leadership transfers that are waiting for work to end, or for the election's answer. */
+    private int pendingTransfers;
+    /** The leadership that this node is giving up, or null. */
+    private @Nullable Lead endingLead;
+
+    private record Work(String name, Thread thread) {}
+
+    /**
+     * Registers work on this thread. Returns false if new work is paused; work that is nested in other work is always
+     * allowed.
+     */
+    public synchronized boolean begin(String name) {
+        if (isPaused() && !isOnThisThread()) {
+            return false;
+        }
+        works.add(new Work(name, Thread.currentThread()));
+        return true;
+    }
+
+    /** Unregisters the innermost work of this thread. */
+    public synchronized void end() {
+        for (int i = works.size() - 1; i >= 0; i--) {
+            if (works.get(i).thread() == Thread.currentThread()) {
+                works.remove(i);
+                break;
+            }
+        }
+        notifyAll();
+    }
+
+    /** Returns whether the current thread has registered work. */
+    public synchronized boolean isOnThisThread() {
+        return works.stream().anyMatch(work -> work.thread() == Thread.currentThread());
+    }
+
+    /** Returns whether new work is paused, because this node is about to give up leadership. */
+    public synchronized boolean isPaused() {
+        return stopping || pendingTransfers > 0 || (endingLead != null && endingLead.isValid());
+    }
+
+    /** Pauses new work until {@link #endTransfer}. */
+    synchronized void beginTransfer() {
+        pendingTransfers++;
+    }
+
+    synchronized void endTransfer() {
+        pendingTransfers--;
+    }
+
+    /** Pauses new work for the rest of this leadership. */
+    synchronized void pauseForRestOf(Lead lead) {
+        endingLead = lead;
+    }
+
+    /** Pauses new work until {@link #start}. */
+    public synchronized void stop() {
+        stopping = true;
+    }
+
+    /** Lets work begin again after a stop. */
+    public synchronized void start() {
+        stopping = false;
+    }
+
+    /**
+     * Returns the names of the running work, excluding the job that triggered the shutdown: waiting for it would
+     * deadlock.
+     */
+    synchronized List<String> names() {
+        return works.stream()
+                .filter(work -> work.thread() != Thread.currentThread() && !isInExit(work.thread()))
+                .map(Work::name)
+                .distinct()
+                .toList();
+    }
+
+    /** Returns whether a thread is blocked in {@link System#exit}, which waits for the shutdown hooks. */
+    private static boolean isInExit(Thread thread) {
+        return Arrays.stream(thread.getStackTrace())
+                .anyMatch(frame -> frame.getClassName().equals("java.lang.Shutdown"));
+    }
+
+    /** Waits until all work on other threads has ended, or the time is over. An interrupted thread waits no longer. */
+    synchronized void awaitEnd(Duration atMost) {
+        try {
+            long left = TimeUnit.NANOSECONDS.convert(atMost);
+            while (left > 0 && !names().isEmpty()) {
+                // Wake up periodically, because a thread that calls System.exit sends no notification.
+                long before = System.nanoTime();
+                TimeUnit.NANOSECONDS.timedWait(this, Math.min(left, RECHECK_NANOS));
+                left -= System.nanoTime() - before;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

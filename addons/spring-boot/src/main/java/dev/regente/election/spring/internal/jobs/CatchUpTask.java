@@ -1,0 +1,72 @@
+package dev.regente.election.spring.internal.jobs;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.annotation.AnnotationUtils;
+import org.springframework.scheduling.SchedulingAwareRunnable;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.config.TriggerTask;
+import org.springframework.scheduling.support.PeriodicTrigger;
+
+/**
+ * A task that does for a job what Spring's own schedule does not: it catches up missed or failed slots, and retries
+ * calls that found another run in progress. It runs on the same scheduler as the job's method.
+ *
+ * <p>It is scheduled with a trigger instead of a fixed delay. A scheduler with virtual threads runs all fixed-delay
+ * tasks on one thread, so a long run would block the others.
+ */
+public final class CatchUpTask implements SchedulingAwareRunnable {
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
+    /** The attribute of {@link Scheduled} that names the scheduler, since Spring 6.1. */
+    private static final String SCHEDULER = "scheduler";
+
+    private final String name;
+    private final Runnable check;
+    private final @Nullable String qualifier;
+
+    public CatchUpTask(LeaderOnlyMethod method, Runnable check) {
+        this.name = method.name();
+        this.check = check;
+        this.qualifier = schedulerOf(method.method());
+    }
+
+    private static @Nullable String schedulerOf(Method method) {
+        return SpringSchedule.annotations(method).stream()
+                .map(scheduled ->
+                        AnnotationUtils.getAnnotationAttributes(scheduled).get(SCHEDULER))
+                .filter(name -> name != null && !name.equals(""))
+                .map(Object::toString)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Begins to check once a second. */
+    @Nullable
+    ScheduledTask schedule(ScheduledTaskRegistrar scheduler) {
+        return scheduler.scheduleTriggerTask(new TriggerTask(this, new PeriodicTrigger(CHECK_INTERVAL)));
+    }
+
+    @Override
+    public void run() {
+        check.run();
+    }
+
+    /** Returns the name of the scheduler that the job's method uses, or null for the default one. */
+    @Override
+    public @Nullable String getQualifier() {
+        return qualifier;
+    }
+
+    @Override
+    public boolean isLongLived() {
+        return false;
+    }
+
+    @Override
+    public String toString() {
+        return "missed slots of " + name;
+    }
+}

@@ -1,0 +1,225 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.schedule.JdbcSlots;
+import dev.regente.election.schedule.JobLock;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.schedule.SlotStore;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import dev.regente.election.spring.internal.groups.JobGroup;
+import dev.regente.election.spring.internal.groups.JobGroups;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.boot.convert.DurationStyle;
+import org.springframework.util.StringValueResolver;
+
+/**
+ * Creates a {@link ScheduledJob} with a unique name for each {@link LeaderOnly} method that is scheduled at fixed
+ * times. Other scheduled methods get a lock instead, if a store is available.
+ */
+public final class JobFactory {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+
+    private final Supplier<@Nullable SlotStore> stores;
+    private final ConfigurableBeanFactory beans;
+    private final StringValueResolver properties;
+    private final boolean usesDatabase;
+    private final JobGroups groups;
+    /** The name of each job, by the description of its method. */
+    private final Map<String, String> names = new ConcurrentHashMap<>();
+    /** The description of each method, by the name of its job. */
+    private final Map<String, String> owners = new ConcurrentHashMap<>();
+
+    private volatile boolean hasCreatedStartupJobs;
+    private volatile @Nullable SlotStore sharedStore;
+
+    /**
+     * Creates the factory.
+     *
+     * @param usesDatabase whether the election already depends on a lease store, so that methods without fixed times
+     *     may depend on it for their locks
+     */
+    public JobFactory(
+            Supplier<@Nullable SlotStore> stores,
+            ConfigurableBeanFactory beans,
+            boolean usesDatabase,
+            JobGroups groups) {
+        this.groups = groups;
+        this.usesDatabase = usesDatabase;
+        this.stores = stores;
+        this.beans = beans;
+        this.properties = new EmbeddedValueResolver(beans);
+    }
+
+    /**
+     * Creates the jobs of these methods.
+     *
+     * @param all all methods of the application, for their names
+     * @param isScheduling whether the application calls scheduled methods
+     */
+    void createJobs(Collection<LeaderOnlyMethod> added, Collection<LeaderOnlyMethod> all, boolean isScheduling) {
+        Map<LeaderOnlyMethod, SpringSchedule> schedules = new HashMap<>();
+        for (LeaderOnlyMethod method : added) {
+            SpringSchedule schedule = SpringSchedule.of(method.method(), method.target(), properties);
+            String group = properties.resolveStringValue(method.annotation().group());
+            boolean isScheduled = isScheduling
+                    && (schedule.hasOtherSchedules() || !schedule.slots().isEmpty());
+            method.setGroup(groups.getOrCreate(group == null ? "" : group, isScheduled));
+            if (method.annotation().exactlyOnce() && schedule.hasOtherSchedules()) {
+                throw ExactlyOnceRules.noSlots(method.name());
+            } else if (schedule.slots().isEmpty()) {
+                continue;
+            }
+            if (schedule.hasOtherSchedules()) {
+                LOG.warn(
+                        "{} misses a run if the leader fails at that moment, because it mixes fixed times with"
+                                + " other schedules, such as fixedDelay or a different initialDelay. To have missed runs"
+                                + " caught up, split it into two methods",
+                        method.name());
+            } else {
+                schedules.put(method, schedule);
+            }
+        }
+        SlotStore store = schedules.isEmpty() ? null : sharedStore();
+        List<LeaderOnlyMethod> named = new ArrayList<>();
+        schedules.keySet().forEach(method -> {
+            if (store == null && !method.annotation().exactlyOnce()) {
+                LOG.warn(
+                        "{} misses a run if the leader fails at that moment, because there is no store to record"
+                                + " its runs. To have missed runs caught up, give the application a DataSource or set"
+                                + " regente.slots",
+                        method.name());
+            } else {
+                // a bean may be destroyed and created anew
+                method.setName(names.computeIfAbsent(method.description(), any -> reserveName(method, all)));
+                named.add(method);
+            }
+        });
+        Map<LeaderOnlyMethod, String> replaced =
+                store instanceof JdbcSlots database ? SimilarNames.renameCollisions(named, all, database) : Map.of();
+        named.forEach(method -> method.setJob(createJob(method, schedules.get(method), store)));
+        // Instances that do not have the similarly named job yet still use the old name.
+        replaced.forEach((method, name) -> method.job().renamedFrom(name));
+        added.stream()
+                .filter(method -> !schedules.containsKey(method) && (usesDatabase || method.group() != groups.main()))
+                .forEach(this::addLock);
+        hasCreatedStartupJobs = true;
+    }
+
+    /** Returns the same store for all jobs, so that it knows which jobs this instance has. */
+    private @Nullable SlotStore sharedStore() {
+        if (sharedStore == null) {
+            sharedStore = stores.get();
+        }
+        return sharedStore;
+    }
+
+    private void addLock(LeaderOnlyMethod method) {
+        SlotStore store = stores.get();
+        if (store != null) {
+            String given = properties.resolveStringValue(method.annotation().name());
+            JobLock lock = JobLock.of(given == null || given.isEmpty() ? nameWithBean(method) : shorten(given), store);
+            setSilenceLimit(method, lock::silenceLimit);
+            method.setExclusiveCalls(new ExclusiveCalls(method.name(), lock, store));
+        }
+    }
+
+    private void setSilenceLimit(LeaderOnlyMethod method, Consumer<Duration> setting) {
+        String limit = properties.resolveStringValue(method.annotation().silenceLimit());
+        try {
+            if (limit != null && !limit.isEmpty()) {
+                setting.accept(DurationStyle.detectAndParse(limit));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new SettingException(
+                    "the silenceLimit of " + method.description() + " is '" + limit
+                            + "', which is not a valid duration",
+                    "give a positive duration, such as 30s or 2m");
+        }
+    }
+
+    private ScheduledJob createJob(LeaderOnlyMethod method, SpringSchedule schedule, @Nullable SlotStore store) {
+        LeaderOnly annotation = method.annotation();
+        ScheduledJob job = annotation.exactlyOnce()
+                ? ExactlyOnceRules.createJob(method, schedule.all(), store, beans)
+                : ScheduledJob.of(
+                        method.name(),
+                        schedule.all(),
+                        store,
+                        (slot, token) ->
+                                method.runSlot(slot, token, () -> method.callForJob(MethodInvocation::proceed)));
+        if (method.isAsync()) {
+            LOG.warn(
+                    "{} is @Async, so a run counts as done as soon as it has started, and a shutdown does not"
+                            + " wait for it. Remove @Async: the scheduler has threads of its own",
+                    method.name());
+        }
+        long created = System.nanoTime();
+        long delay = TimeUnit.NANOSECONDS.convert(schedule.initialDelay());
+        JobGroup group = method.group();
+        job.runsWhile(() -> !group.work().isPaused() && System.nanoTime() - created >= delay);
+        if (group != groups.main()) {
+            job.takesOverWhenLate();
+        }
+        if (annotation.catchUp() != -1) {
+            job.catchesUp(annotation.catchUp());
+        }
+        if (method.annotation().name().isEmpty()) {
+            // a release may add or remove another bean with the same method, and so change the name
+            boolean hasDefault = method.name().equals(method.defaultName());
+            String former = hasDefault ? nameWithBean(method) : method.defaultName();
+            if (!owners.containsKey(former)) {
+                job.renamedFrom(former);
+            }
+        }
+        job.failuresLoggedElsewhere(method::isReportedToSpring);
+        setSilenceLimit(method, job::silenceLimit);
+        return annotation.repeatInterrupted() ? job.repeatsInterrupted() : job;
+    }
+
+    /**
+     * Chooses and reserves the name of a job: the name in its annotation, or else {@code Class.method}. It is
+     * {@code bean.method} if several beans would get the same name, and for lazy beans, whose order of creation is
+     * unknown.
+     */
+    private String reserveName(LeaderOnlyMethod method, Collection<LeaderOnlyMethod> all) {
+        String name = properties.resolveStringValue(method.annotation().name());
+        if (name == null || name.isEmpty()) {
+            boolean unique = !hasCreatedStartupJobs
+                    && all.stream().noneMatch(other -> !other.isSameAs(method) && hasSameDefault(other, method));
+            name = unique ? shorten(method.defaultName()) : nameWithBean(method);
+        }
+        String owner = owners.putIfAbsent(name, method.description());
+        if (owner != null && !owner.equals(method.description())) {
+            throw new IllegalStateException("two jobs have the name '" + name + "': " + owner + " and "
+                    + method.description()
+                    + ". Runs are recorded under this name, so give each @LeaderOnly a unique name");
+        }
+        return name;
+    }
+
+    private static String nameWithBean(LeaderOnlyMethod method) {
+        return shorten(method.beanName() + "." + method.method().getName());
+    }
+
+    private static String shorten(String name) {
+        return name.substring(Math.max(0, name.length() - SlotStore.LONGEST_NAME));
+    }
+
+    private static boolean hasSameDefault(LeaderOnlyMethod one, LeaderOnlyMethod other) {
+        return one.annotation().name().isEmpty() && one.defaultName().equals(other.defaultName());
+    }
+}

@@ -1,0 +1,402 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.Election;
+import dev.regente.election.LeaderElection;
+import dev.regente.election.Leadership;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.observe.QueuedLog;
+import dev.regente.election.schedule.JobListener;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.spring.CurrentSlot;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.config.SettingException;
+import dev.regente.election.spring.internal.groups.JobGroup;
+import dev.regente.election.spring.internal.groups.JobGroups;
+import dev.regente.election.spring.internal.groups.RunningWork;
+import dev.regente.election.spring.internal.node.ElectionLifecycle;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+
+/**
+ * Handles every call of a {@link LeaderOnly} method, and runs it only on the leader. At shutdown it stops new runs from
+ * starting, and waits for running ones before the election stops.
+ */
+public final class LeaderOnlyJobs implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    private static final QueuedLog LOG = QueuedLog.of(LeaderOnly.class);
+
+    private final JobGroups groups;
+    private final JobListener listener;
+    private final JobFactory factory;
+    private final ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling;
+    private final BeanFactory beans;
+    private final Duration stopTimeout;
+    private final List<LeaderOnlyMethod> methods = new CopyOnWriteArrayList<>();
+    /** The methods for which a skipped call has been logged. Each is logged only once. */
+    private final Set<String> skipped = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean isUsed;
+    private volatile boolean initialized;
+    private volatile boolean running;
+    private volatile @Nullable ScheduledTaskRegistrar scheduler;
+
+    public LeaderOnlyJobs(
+            JobGroups groups,
+            JobListener listener,
+            JobFactory factory,
+            ObjectProvider<ScheduledAnnotationBeanPostProcessor> scheduling,
+            BeanFactory beans,
+            Duration stopTimeout) {
+        this.beans = beans;
+        this.groups = groups;
+        this.listener = listener;
+        this.factory = factory;
+        this.scheduling = scheduling;
+        this.stopTimeout = stopTimeout;
+    }
+
+    /** Returns the group of the application's own election, which has all work without a named group. */
+    public JobGroup mainGroup() {
+        return groups.main();
+    }
+
+    /** Returns the elections of the job groups in which this instance is a candidate. */
+    public Map<String, Election> groupElections() {
+        return groups.elections();
+    }
+
+    private JobGroup groupOf(@Nullable LeaderOnlyMethod method) {
+        return method == null || method.group() == null ? mainGroup() : method.group();
+    }
+
+    /**
+     * Registers the scheduled methods of a bean. The list is empty if the bean has only {@link LeaderOnly} methods
+     * without a schedule, which still require an election.
+     */
+    void add(List<LeaderOnlyMethod> scheduled) {
+        methods.addAll(scheduled);
+        isUsed = true;
+        if (initialized) {
+            // This is a lazy bean, which was created after the start.
+            prepare(scheduled);
+        }
+    }
+
+    /** Forgets the methods of a bean that is destroyed. */
+    void remove(Object bean) {
+        methods.stream().filter(method -> method.target() == bean).forEach(method -> method.cancel(false));
+        methods.removeIf(method -> method.target() == bean);
+    }
+
+    /** Called when all beans exist. Fails without an election, because the methods would then run on all nodes. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        initialized = true;
+        if (isUsed) {
+            prepare(List.copyOf(methods));
+        }
+        if (!methods.isEmpty() && !isScheduling()) {
+            LOG.warn(
+                    "{} have a schedule but will never run, because scheduling is not enabled: add"
+                            + " @EnableScheduling to the application",
+                    methods.stream().map(LeaderOnlyMethod::name).toList());
+        }
+    }
+
+    private boolean isScheduling() {
+        return scheduling.stream().findAny().isPresent();
+    }
+
+    private void prepare(Collection<LeaderOnlyMethod> added) {
+        if (mainGroup().election() == null) {
+            throw SettingException.noElection("@LeaderOnly methods");
+        }
+        factory.createJobs(added, methods, isScheduling());
+        for (LeaderOnlyMethod method : added) {
+            if (method.job() != null) {
+                method.job().listener(listener);
+            }
+            schedule(method);
+        }
+    }
+
+    /** Called by Spring when it begins to schedule. */
+    public void startSchedule(ScheduledTaskRegistrar registrar) {
+        scheduler = registrar;
+        if (SpringReports.HAS_OBSERVATIONS) {
+            RunObservations.ignoreCallsOf(registrar, beans, this::isJob);
+        }
+        methods.forEach(this::schedule);
+    }
+
+    /**
+     * Returns whether the method has a {@link ScheduledJob}. Its runs are then observed instead of the scheduler's
+     * calls.
+     */
+    private boolean isJob(Class<?> type, Method called) {
+        return jobs().stream()
+                .anyMatch(job ->
+                        type.isInstance(job.target()) && job.method().getName().equals(called.getName()));
+    }
+
+    private Iterable<ScheduledTask> springTasks() {
+        return scheduling.stream()
+                .flatMap(each -> each.getScheduledTasks().stream())
+                .toList();
+    }
+
+    private void schedule(LeaderOnlyMethod method) {
+        ScheduledTaskRegistrar registrar = scheduler;
+        if (registrar == null) {
+            return;
+        }
+        method.setReports(new SpringReports(method, registrar, this::springTasks));
+        if (method.job() != null) {
+            method.setPollTask(new CatchUpTask(method, () -> catchUp(method)).schedule(registrar));
+        } else if (method.exclusiveCalls() != null) {
+            method.setPollTask(new CatchUpTask(method, () -> callAgainIfWaiting(method)).schedule(registrar));
+        }
+    }
+
+    private void callAgainIfWaiting(LeaderOnlyMethod method) {
+        method.exclusiveCalls().lookForTableOnce();
+        if (method.exclusiveCalls().isWaiting() && !groupOf(method).work().isPaused()) {
+            method.callAgain();
+        }
+    }
+
+    private void catchUp(LeaderOnlyMethod method) {
+        runDue(method);
+        method.reports().showLastRun();
+        method.drainFailures().forEach(method.reports()::handle);
+    }
+
+    /**
+     * Runs the due slots for a call of the scheduler. The last failure is thrown to the scheduler if no other advice
+     * could catch it; all others are passed to its error handler.
+     */
+    private void runForScheduler(LeaderOnlyMethod method) throws Throwable {
+        runDue(method);
+        SpringReports reports = method.reports();
+        if (reports == null) {
+            return;
+        }
+        List<Throwable> failures = method.drainFailures();
+        Throwable last = failures.isEmpty() || !method.isAdvisedFirst() ? null : failures.remove(failures.size() - 1);
+        failures.forEach(reports::handle);
+        if (last != null) {
+            throw last;
+        }
+        reports.showFailureAfterThisCall();
+    }
+
+    private int runDue(LeaderOnlyMethod method) {
+        ScheduledJob job = method.job();
+        RunningWork work = groupOf(method).work();
+        LeaderElection election = groupOf(method).election();
+        if (job == null || election == null || !work.begin(method.name())) {
+            return 0;
+        }
+        try {
+            return job.runDue(election);
+        } finally {
+            work.end();
+        }
+    }
+
+    /** Handles a call from outside the bean, by the scheduler or the application. */
+    @Nullable
+    Object call(MethodInvocation invocation) throws Throwable {
+        LeaderOnlyMethod method = find(invocation);
+        if (method != null && method.isCalledByJob()) {
+            return method.proceedForJob(invocation);
+        }
+        RunningWork work = groupOf(method).work();
+        if (method != null && method.job() != null && !work.isOnThisThread() && method.isCalledByScheduler()) {
+            runForScheduler(method);
+            return null;
+        }
+        String name = method == null ? LeaderOnlyMethod.defaultName(invocation.getMethod()) : method.name();
+        if (!work.begin(name)) {
+            LOG.info("{} is skipped, because this node is about to give up leadership", name);
+            return null;
+        }
+        Instant slot = CurrentSlot.get().orElse(null);
+        if (method != null) {
+            method.beginCall();
+        }
+        try {
+            if (method != null && method.job() != null) {
+                CurrentRun.setSlot(null);
+            }
+            boolean ran = runIfLeader(name, method, invocation);
+            if (!ran && (method == null || !SpringSchedule.repeats(method.method()))) {
+                warnWithoutLeader(name, groupOf(method).election());
+            }
+            if (!ran && !skipped.contains(name) && (method == null || !method.isCalledByScheduler())) {
+                skipped.add(name);
+                LOG.info(
+                        "{} was called and did nothing, because this node is not the leader. Further such calls"
+                                + " are not logged. In tests, give the application a FakeElection",
+                        name);
+            }
+        } finally {
+            if (method != null) {
+                method.endCall();
+            }
+            CurrentRun.setSlot(slot);
+            work.end();
+        }
+        return null;
+    }
+
+    /** Warns if a call was skipped while there is no leader, because then no node does its work. */
+    private void warnWithoutLeader(String name, @Nullable LeaderElection election) {
+        Leadership known = election == null ? null : election.leadership();
+        // a mock returns null
+        if (known != null && known.leader().isEmpty()) {
+            LOG.warn(
+                    "{} was called and did not run, because there is no leader at the moment. This is always"
+                            + " so during startup: for work at that time, listen to LeadershipEvent.Elected",
+                    name);
+        }
+    }
+
+    private boolean runIfLeader(String name, @Nullable LeaderOnlyMethod method, MethodInvocation invocation)
+            throws Throwable {
+        JobGroup group = groupOf(method);
+        LeaderElection election = group.election();
+        if (election == null) {
+            return false;
+        }
+        Throwable[] thrown = new Throwable[1];
+        boolean[] ran = new boolean[1];
+        Runnable call = () -> ran[0] = election.tryAsLeader(token -> {
+            long outerToken = CurrentRun.swapToken(token);
+            long start = System.nanoTime();
+            try {
+                if (method == null) {
+                    invocation.proceed();
+                } else {
+                    method.runWithoutSlot(invocation);
+                }
+            } catch (Throwable e) {
+                thrown[0] = e;
+            }
+            CurrentRun.swapToken(outerToken);
+            Duration time = Duration.ofNanos(System.nanoTime() - start);
+            listener.ran(name, Instant.now(), time, thrown[0]);
+        });
+        ExclusiveCalls exclusive = method == null ? null : method.exclusiveCalls();
+        if (exclusive != null && method.isCalledByScheduler()) {
+            exclusive.run(() -> !group.work().isPaused() && election.isLeader(), call);
+        } else {
+            call.run();
+        }
+        if (thrown[0] != null) {
+            throw thrown[0];
+        }
+        return ran[0];
+    }
+
+    private @Nullable LeaderOnlyMethod find(MethodInvocation invocation) {
+        Object target = invocation.getThis();
+        if (target != null) {
+            Method called = AopUtils.getMostSpecificMethod(invocation.getMethod(), target.getClass());
+            for (LeaderOnlyMethod method : methods) {
+                if (method.target() == target && method.method().equals(called)) {
+                    return method;
+                }
+            }
+        }
+        return null;
+    }
+
+    /** Returns the methods that have a job. */
+    public List<LeaderOnlyMethod> jobs() {
+        return methods.stream().filter(method -> method.job() != null).toList();
+    }
+
+    /** Returns Spring's scheduler, or null if the application does not schedule. */
+    @Nullable
+    public TaskScheduler scheduler() {
+        ScheduledTaskRegistrar registrar = scheduler;
+        return registrar == null ? null : registrar.getScheduler();
+    }
+
+    @Override
+    public void start() {
+        mainGroup().work().start();
+        groups.start();
+        running = true;
+    }
+
+    /**
+     * Blocks until running work has ended. The asynchronous {@code stop(Runnable)} would not do: Spring waits for it
+     * only until its own timeout, and then stops the election.
+     */
+    @Override
+    public void stop() {
+        long began = System.nanoTime();
+        mainGroup().work().stop();
+        groups.beginStop();
+        mainGroup().awaitEndOrWarn(stopTimeout);
+        groups.endStop(began);
+        running = false;
+    }
+
+    /** Warns of jobs that are still running when leadership has ended. */
+    public void warnOfRunningJobs(RevokeReason reason) {
+        List<String> names = running();
+        if (!names.isEmpty() && reason != RevokeReason.RENEWED) {
+            LOG.warn(
+                    "leadership was lost while {} is running. The next leader may start it again before this"
+                            + " run ends, if this node stops sending heartbeats or the job has no lock in a store",
+                    String.join(", ", names));
+        }
+    }
+
+    /** Returns the names of the scheduled methods without a group that run on this node. */
+    public List<String> running() {
+        return methods.stream()
+                .filter(method -> method.isRunning() && groupOf(method) == mainGroup())
+                .map(LeaderOnlyMethod::name)
+                .toList();
+    }
+
+    @Override
+    public void destroy() {
+        methods.forEach(method -> method.cancel(true));
+        groups.close();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    /** Stops before the election. */
+    @Override
+    public int getPhase() {
+        return ElectionLifecycle.PHASE + 1;
+    }
+}

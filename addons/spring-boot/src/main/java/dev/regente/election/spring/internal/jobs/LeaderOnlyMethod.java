@@ -1,0 +1,355 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.spring.CurrentSlot;
+import dev.regente.election.spring.CurrentToken;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.CurrentRun;
+import dev.regente.election.spring.internal.groups.JobGroup;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.config.ScheduledTask;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * One scheduled {@link LeaderOnly} method of one bean. It holds the method's job or lock, calls the method through its
+ * proxies, and knows who is making the current call.
+ */
+public final class LeaderOnlyMethod {
+    /** The method that {@link #callAgain} calls on this thread. */
+    private static final ThreadLocal<LeaderOnlyMethod> CALLED_AGAIN = new ThreadLocal<>();
+
+    private final Object proxy;
+    private final Object target;
+    private final String beanName;
+    private final Method method;
+    /** The method as it is called on the proxy, which may implement only an interface of the bean. */
+    private final Method proxyMethod;
+
+    private final LeaderOnly annotation;
+    /** The name for logs and metrics; under it the job stores its slots. */
+    private volatile String name;
+
+    /** Held during a scheduled run, or a run from the actuator endpoint, so that the two never overlap. */
+    private final Semaphore runPermit = new Semaphore(1);
+    /** Whether a run from the actuator endpoint has been accepted and has not ended. */
+    private final AtomicBoolean hasManualRun = new AtomicBoolean();
+    /** The number of calls without a slot that are in progress. */
+    private final AtomicInteger calls = new AtomicInteger();
+
+    /**
+     * Set while the job is calling the method on this thread; says how to continue that call. It is unset inside the
+     * method, because the method may call itself.
+     */
+    @SuppressWarnings("ThreadLocalUsage") // removed after each call
+    private final ThreadLocal<MethodInterceptor> jobCall = new ThreadLocal<>();
+    /** The failures that have not been passed to the scheduler's {@code ErrorHandler} yet. */
+    private final Queue<Throwable> unhandled = new ConcurrentLinkedQueue<>();
+
+    private volatile @Nullable Throwable lastReported;
+    private volatile @Nullable SpringReports reports;
+    private volatile @Nullable JobGroup group;
+    private volatile @Nullable ScheduledJob job;
+    private volatile @Nullable ExclusiveCalls exclusiveCalls;
+    private volatile @Nullable ScheduledTask pollTask;
+
+    public LeaderOnlyMethod(Object proxy, Object target, String beanName, Method method, LeaderOnly annotation) {
+        this.proxy = proxy;
+        this.target = target;
+        this.beanName = beanName;
+        this.method = method;
+        this.proxyMethod = AopUtils.selectInvocableMethod(method, proxy.getClass());
+        ReflectionUtils.makeAccessible(proxyMethod);
+        this.annotation = annotation;
+        this.name = defaultName();
+    }
+
+    Object target() {
+        return target;
+    }
+
+    String beanName() {
+        return beanName;
+    }
+
+    Method method() {
+        return method;
+    }
+
+    public LeaderOnly annotation() {
+        return annotation;
+    }
+
+    public String name() {
+        return name;
+    }
+
+    /** Returns {@code Class.method}, which several beans may share. */
+    String defaultName() {
+        return defaultName(method);
+    }
+
+    static String defaultName(Method method) {
+        return method.getDeclaringClass().getSimpleName() + "." + method.getName();
+    }
+
+    /** Returns the class, method and bean, for messages. No other method has the same. */
+    String description() {
+        return target.getClass().getName() + "." + method.getName() + " of the bean '" + beanName + "'";
+    }
+
+    boolean isAsync() {
+        return AnnotatedElementUtils.hasAnnotation(method, Async.class)
+                || AnnotatedElementUtils.hasAnnotation(target.getClass(), Async.class);
+    }
+
+    /** Whether the other is this method of this bean, which may have been created anew. */
+    boolean isSameAs(LeaderOnlyMethod other) {
+        return description().equals(other.description());
+    }
+
+    void setName(String newName) {
+        name = newName;
+    }
+
+    /** Returns the method's group, or null until all beans exist. */
+    @Nullable
+    public JobGroup group() {
+        return group;
+    }
+
+    void setGroup(JobGroup newGroup) {
+        group = newGroup;
+    }
+
+    @Nullable
+    public ScheduledJob job() {
+        return job;
+    }
+
+    void setJob(ScheduledJob newJob) {
+        job = newJob;
+    }
+
+    /** Returns the lock around the method's calls, or null if it has a job instead or needs no lock. */
+    @Nullable
+    ExclusiveCalls exclusiveCalls() {
+        return exclusiveCalls;
+    }
+
+    void setExclusiveCalls(ExclusiveCalls calls) {
+        exclusiveCalls = calls;
+    }
+
+    /** Returns the reporter for the method's runs, or null if scheduling is not enabled. */
+    @Nullable
+    SpringReports reports() {
+        return reports;
+    }
+
+    /** Returns whether this exception is passed to the scheduler's {@code ErrorHandler}, which logs it. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isReportedToSpring(Throwable failure) {
+        return failure == lastReported;
+    }
+
+    void setReports(SpringReports newReports) {
+        reports = newReports;
+    }
+
+    /** Returns and forgets the failures of slots since the last call, the oldest first. */
+    List<Throwable> drainFailures() {
+        List<Throwable> failures = new ArrayList<>();
+        for (Throwable failure; (failure = unhandled.poll()) != null; ) {
+            failures.add(failure);
+        }
+        return failures;
+    }
+
+    /**
+     * Returns whether the {@link LeaderOnly} advice is the outermost one. Its exceptions then go straight to the
+     * caller, and no other advice can retry the call.
+     */
+    boolean isAdvisedFirst() {
+        return proxy instanceof Advised advised
+                && advised.getAdvisors()[0].getAdvice() instanceof LeaderOnlyPostProcessor.Redirection;
+    }
+
+    /** Sets the periodic task that catches up missed runs. */
+    void setPollTask(@Nullable ScheduledTask task) {
+        pollTask = task;
+    }
+
+    /** Cancels the periodic task that catches up missed runs. */
+    void cancel(boolean interruptsRun) {
+        ScheduledTask task = pollTask;
+        if (task != null) {
+            task.cancel(interruptsRun);
+        }
+    }
+
+    /**
+     * Runs the work of a slot with {@link CurrentSlot} and {@link CurrentToken} set. The work is {@link #callForJob},
+     * or a transaction around it.
+     */
+    public void runSlot(Instant slot, long token, Callable<?> work) throws Exception {
+        runPermit.acquire();
+        long outerToken = CurrentRun.swapToken(token);
+        CurrentRun.setSlot(slot);
+        try {
+            runAndReport(work);
+        } finally {
+            CurrentRun.setSlot(null);
+            CurrentRun.swapToken(outerToken);
+            runPermit.release();
+        }
+    }
+
+    private void runAndReport(Callable<?> work) throws Exception {
+        SpringReports spring = reports;
+        if (spring == null) {
+            work.call();
+            return;
+        }
+        try {
+            spring.run(work);
+        } catch (Throwable e) {
+            lastReported = e;
+            unhandled.add(e);
+            throw e;
+        }
+    }
+
+    /**
+     * Calls the method through its proxies.
+     *
+     * @param continuation takes the place of the advice of {@link LeaderOnly}
+     */
+    @Nullable
+    public Object callForJob(MethodInterceptor continuation) throws Exception {
+        jobCall.set(continuation);
+        try {
+            return proxyMethod.invoke(proxy);
+        } catch (InvocationTargetException e) {
+            ReflectionUtils.rethrowException(e.getCause());
+            return null;
+        } finally {
+            jobCall.remove();
+        }
+    }
+
+    /** Repeats a call of the scheduler that found another run in progress. */
+    void callAgain() {
+        CALLED_AGAIN.set(this);
+        try {
+            ReflectionUtils.invokeMethod(proxyMethod, proxy);
+        } finally {
+            CALLED_AGAIN.remove();
+        }
+    }
+
+    /**
+     * Proceeds with a call that has no slot. A retry by {@link #callAgain} is reported here, because Spring reports
+     * only its own calls.
+     */
+    void runWithoutSlot(MethodInvocation call) throws Throwable {
+        SpringReports spring = reports;
+        if (spring == null || CALLED_AGAIN.get() != this) {
+            call.proceed();
+            return;
+        }
+        spring.run(() -> {
+            try {
+                return call.proceed();
+            } catch (Throwable e) {
+                ReflectionUtils.rethrowException(e);
+                return null;
+            }
+        });
+    }
+
+    /** Counts a call of the application, until {@link #endCall}. */
+    void beginCall() {
+        calls.incrementAndGet();
+    }
+
+    void endCall() {
+        calls.decrementAndGet();
+    }
+
+    /** Whether a slot or a call runs on this node. */
+    boolean isRunning() {
+        return calls.get() > 0 || runPermit.availablePermits() == 0;
+    }
+
+    /**
+     * Calls the method once as the application would, on a thread of the executor. Returns false and does nothing if
+     * the method runs on this node, or waits for such a thread.
+     */
+    public boolean runNow(Executor executor) {
+        if (isRunning() || !hasManualRun.compareAndSet(false, true)) {
+            return false;
+        }
+        try {
+            executor.execute(this::runManually);
+            return true;
+        } catch (RejectedExecutionException e) {
+            hasManualRun.set(false);
+            throw e;
+        }
+    }
+
+    private void runManually() {
+        // a slot that began meanwhile ends first
+        runPermit.acquireUninterruptibly();
+        try {
+            ReflectionUtils.invokeMethod(proxyMethod, proxy);
+        } finally {
+            runPermit.release();
+            hasManualRun.set(false);
+        }
+    }
+
+    /**
+     * Whether the present call comes from {@link #callForJob}, perhaps repeated by advice such as that of
+     * {@code @Retryable}.
+     */
+    boolean isCalledByJob() {
+        return jobCall.get() != null;
+    }
+
+    /** Continues a call that {@link #isCalledByJob}. */
+    @Nullable
+    Object proceedForJob(MethodInvocation call) throws Throwable {
+        MethodInterceptor continuation = jobCall.get();
+        jobCall.remove();
+        try {
+            return continuation.invoke(call);
+        } finally {
+            jobCall.set(continuation);
+        }
+    }
+
+    /** Returns whether the current call comes from Spring's scheduler, or repeats such a call. */
+    boolean isCalledByScheduler() {
+        return CALLED_AGAIN.get() == this || SchedulerCalls.isCalling(method);
+    }
+}

@@ -1,0 +1,58 @@
+package dev.regente.election.spring.internal.jobs;
+
+import io.micrometer.observation.Observation;
+import io.micrometer.observation.ObservationRegistry;
+import java.lang.reflect.Method;
+import java.util.concurrent.Callable;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.scheduling.config.ScheduledTaskRegistrar;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
+
+/**
+ * Records Spring's observation {@code tasks.scheduled.execution} once for each actual run of a job, instead of once for
+ * each call of the scheduler. Needs Spring 6.1.
+ */
+final class RunObservations {
+    private RunObservations() {}
+
+    /** Marks the observation of an actual run, to distinguish it from that of a scheduler's call. */
+    private static final class RunContext extends ScheduledTaskObservationContext {
+        RunContext(LeaderOnlyMethod method) {
+            super(method.target(), method.method());
+        }
+    }
+
+    /** Leaves the scheduler's calls of jobs unobserved. Each would count as a successful run, even on a follower. */
+    static void ignoreCallsOf(
+            ScheduledTaskRegistrar registrar, BeanFactory beans, BiPredicate<Class<?>, Method> isJob) {
+        // Spring Boot gives its bean to the registrar only later
+        ObservationRegistry registry = registrar.getObservationRegistry() != null
+                ? registrar.getObservationRegistry()
+                : beans.getBeanProvider(ObservationRegistry.class).getIfUnique();
+        if (registry != null && !registry.equals(ObservationRegistry.NOOP)) {
+            registry.observationConfig()
+                    .observationPredicate((name, context) -> !(context instanceof ScheduledTaskObservationContext task)
+                            || context instanceof RunContext
+                            || !isJob.test(task.getTargetClass(), task.getMethod()));
+        }
+    }
+
+    static @Nullable Object observe(ScheduledTaskRegistrar registrar, LeaderOnlyMethod method, Callable<?> work)
+            throws Exception {
+        RunContext context = new RunContext(method);
+        Observation observation = ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION.observation(
+                null,
+                new DefaultScheduledTaskObservationConvention(),
+                () -> context,
+                registrar.getObservationRegistry());
+        return observation.<Object, Exception>observeChecked(() -> {
+            Object result = work.call();
+            context.setComplete(true);
+            return result;
+        });
+    }
+}

@@ -1,0 +1,134 @@
+package dev.regente.election.spring.internal.jobs;
+
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.config.SettingException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Map;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.framework.AopInfrastructureBean;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.NativeDetector;
+import org.springframework.core.PriorityOrdered;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
+import org.springframework.util.ReflectionUtils.MethodFilter;
+
+/**
+ * Tells the calls of Spring's scheduler from those of the application. A scheduler's call of a {@link LeaderOnly}
+ * method runs the slots that are due, whereas the application's call runs the method at once.
+ *
+ * <p>Both would call the same object, so the scheduler is given one of its own: a <em>marking proxy</em> that notes
+ * the call in a thread-local variable and passes it on to the bean. To that end this class wraps Spring's processor of
+ * {@code @Scheduled}, and substitutes the marking proxy wherever that processor is given such a bean. This uses only
+ * public methods that all supported versions of Spring have, and works with any {@code TaskScheduler}.
+ */
+public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered {
+    private static final ThreadLocal<MethodInvocation> CURRENT_CALL = new ThreadLocal<>();
+
+    /** The marking proxies, by bean. Spring finds a bean's tasks only under the object that it has scheduled. */
+    private final Map<Object, Object> markingProxies = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** Identifies a processor that has been wrapped. */
+    public interface WrappedProcessor {}
+
+    /** Returns whether the scheduler is calling this very method on the current thread, and not one that calls it. */
+    static boolean isCalling(Method method) {
+        MethodInvocation call = CURRENT_CALL.get();
+        return call != null
+                && call.getMethod().getName().equals(method.getName())
+                && method.getDeclaringClass().isAssignableFrom(AopProxyUtils.ultimateTargetClass(call.getThis()));
+    }
+
+    /** Fails startup if a processor has not been wrapped, because its calls would run jobs outside their slots. */
+    static void requireWrappedProcessors(BeanFactory beans) {
+        if (!(beans instanceof AbstractBeanFactory factory)) {
+            return;
+        }
+        for (BeanPostProcessor processor : factory.getBeanPostProcessors()) {
+            if (processor instanceof ScheduledAnnotationBeanPostProcessor && !(processor instanceof WrappedProcessor)) {
+                throw new SettingException(
+                        "scheduled @LeaderOnly methods need a proxy around "
+                                + processor.getClass().getName() + ", but none could be created",
+                        "make sure that this class is not final, and that no BeanFactoryPostProcessor depends on it");
+            }
+        }
+    }
+
+    /** Spring creates priority-ordered post-processors first, so this one sees the processor of {@code @Scheduled}. */
+    @Override
+    public int getOrder() {
+        return LOWEST_PRECEDENCE;
+    }
+
+    /** Wraps the processor before its initialization. Afterwards Spring 6.0 would send each event to both objects. */
+    @Override
+    public Object postProcessBeforeInitialization(Object bean, String name) {
+        boolean canWrap = bean instanceof ScheduledAnnotationBeanPostProcessor
+                && !Modifier.isFinal(bean.getClass().getModifiers())
+                && !NativeDetector.inNativeImage();
+        return canWrap ? createProxy(bean, this::substituteBean, WrappedProcessor.class) : bean;
+    }
+
+    private @Nullable Object substituteBean(MethodInvocation call) throws Throwable {
+        Object[] arguments = call.getArguments();
+        switch (call.getMethod().getName()) {
+            case "postProcessAfterInitialization" -> {
+                Object bean = arguments[0];
+                if (hasScheduledLeaderOnlyMethod(bean)) {
+                    Object marking =
+                            markingProxies.computeIfAbsent(bean, any -> createProxy(bean, SchedulerCalls::mark));
+                    arguments[0] = marking;
+                    Object result = call.proceed();
+                    // the application must get the bean itself
+                    return result == marking ? bean : result;
+                }
+            }
+            case "requiresDestruction" -> arguments[0] = markingProxies.getOrDefault(arguments[0], arguments[0]);
+            case "postProcessBeforeDestruction" -> {
+                Object marking = markingProxies.remove(arguments[0]);
+                arguments[0] = marking == null ? arguments[0] : marking;
+            }
+            default -> {}
+        }
+        return call.proceed();
+    }
+
+    private static boolean hasScheduledLeaderOnlyMethod(Object bean) {
+        if (!AopUtils.isAopProxy(bean) || bean instanceof AopInfrastructureBean) {
+            return false;
+        }
+        MethodFilter isJob = method -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
+                && !SpringSchedule.annotations(method).isEmpty();
+        return !MethodIntrospector.selectMethods(AopProxyUtils.ultimateTargetClass(bean), isJob)
+                .isEmpty();
+    }
+
+    private static @Nullable Object mark(MethodInvocation call) throws Throwable {
+        MethodInvocation outer = CURRENT_CALL.get();
+        CURRENT_CALL.set(call);
+        try {
+            return call.proceed();
+        } finally {
+            CURRENT_CALL.set(outer);
+        }
+    }
+
+    private static Object createProxy(Object target, MethodInterceptor interceptor, Class<?>... interfaces) {
+        ProxyFactory factory = new ProxyFactory(interfaces);
+        factory.setTarget(target);
+        factory.setProxyTargetClass(true);
+        factory.addAdvice(interceptor);
+        return factory.getProxy(target.getClass().getClassLoader());
+    }
+}

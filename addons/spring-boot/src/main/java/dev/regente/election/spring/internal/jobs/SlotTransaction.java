@@ -1,0 +1,277 @@
+package dev.regente.election.spring.internal.jobs;
+
+import static dev.regente.election.spring.internal.config.SettingException.exactlyOnceImpossible;
+
+import dev.regente.election.schedule.JdbcSlots;
+import dev.regente.election.schedule.OpenSlot;
+import dev.regente.election.schedule.ScheduledJob;
+import dev.regente.election.spring.LeaderOnly;
+import dev.regente.election.spring.internal.database.ApplicationDatabase;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Objects;
+import javax.sql.DataSource;
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.jdbc.UncategorizedSQLException;
+import org.springframework.jdbc.datasource.DataSourceUtils;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.transaction.annotation.TransactionManagementConfigurer;
+import org.springframework.transaction.interceptor.TransactionAttribute;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+import org.springframework.transaction.support.ResourceHolderSupport;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.StringUtils;
+
+/**
+ * Runs a {@link LeaderOnly#exactlyOnce} method in a transaction of the application's manager, which also marks the slot
+ * as done.
+ */
+final class SlotTransaction implements ScheduledJob.CommittingWork {
+    /**
+     * The timeout of a transaction that waits for the next attempt. It is longer than any pause, and all drivers accept
+     * it.
+     */
+    private static final int WAITING_TIMEOUT_SECONDS = 24 * 60 * 60;
+
+    private final LeaderOnlyMethod method;
+    private final PlatformTransactionManager manager;
+    private final TransactionDefinition definition;
+    /** The manager's own {@code DataSource} object, which is the key under which it binds connections to threads. */
+    private final DataSource database;
+
+    /** Creates the work of a job. Fails startup unless the method's writes and its slot can be committed together. */
+    SlotTransaction(LeaderOnlyMethod method, JdbcSlots slots, BeanFactory beans) {
+        this.method = method;
+        this.manager = findManager(beans);
+        this.definition = findDefinition(beans);
+        // the managers of JDBC, JPA and Hibernate have this property, and no common type
+        BeanWrapper properties = new BeanWrapperImpl(manager);
+        if (!(properties.isReadableProperty("dataSource")
+                        && properties.getPropertyValue("dataSource") instanceof DataSource own)
+                || unwrap(own) != unwrap(slots.database())) {
+            throw exactlyOnceImpossible(
+                    method.name(),
+                    "the transaction manager " + manager.getClass().getSimpleName()
+                            + " does not manage the DataSource in which runs are recorded",
+                    "mark a JDBC or JPA transaction manager of that DataSource as @Primary");
+        } else if (ApplicationDatabase.isRouting(own)) {
+            throw exactlyOnceImpossible(
+                    method.name(),
+                    "the DataSource is a routing one, so the job's writes and the record of its run may go to"
+                            + " different databases",
+                    "mark a DataSource that does not route, and its transaction manager, as @Primary");
+        }
+        this.database = own;
+    }
+
+    private PlatformTransactionManager findManager(BeanFactory beans) {
+        TransactionManagementConfigurer configurer =
+                beans.getBeanProvider(TransactionManagementConfigurer.class).getIfUnique();
+        TransactionManager usual = configurer == null
+                ? beans.getBeanProvider(PlatformTransactionManager.class).getIfUnique()
+                : configurer.annotationDrivenTransactionManager();
+        if (usual instanceof PlatformTransactionManager found) {
+            return found;
+        }
+        throw exactlyOnceImpossible(
+                method.name(),
+                "the application has no transaction manager, or several",
+                "add spring-boot-starter-jdbc or -data-jpa, or mark one manager as @Primary");
+    }
+
+    /** Returns what {@code @Transactional} says on the method or its class. */
+    private TransactionDefinition findDefinition(BeanFactory beans) {
+        TransactionAttribute declared = beans.getBeanProvider(TransactionAttributeSource.class).stream()
+                .map(source -> source.getTransactionAttribute(
+                        method.method(), method.target().getClass()))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+        if (declared == null) {
+            return TransactionDefinition.withDefaults();
+        }
+        String qualifier = declared.getQualifier();
+        String why = null;
+        if (declared.isReadOnly()) {
+            why = "is read-only, so the run cannot be recorded in it";
+        } else if (declared.getPropagationBehavior() != TransactionDefinition.PROPAGATION_REQUIRED) {
+            why = "has a propagation other than REQUIRED";
+        } else if (StringUtils.hasText(qualifier)
+                && BeanFactoryAnnotationUtils.qualifiedBeanOfType(beans, TransactionManager.class, qualifier)
+                        != manager) {
+            why = "names a transaction manager other than the application's default one: " + qualifier;
+        }
+        if (why != null) {
+            throw exactlyOnceImpossible(
+                    method.name(), "its @Transactional " + why, "give the method a plain @Transactional");
+        }
+        return declared;
+    }
+
+    private static Object unwrap(Object database) {
+        Object inner = database instanceof DelegatingDataSource outer
+                ? outer.getTargetDataSource()
+                : AopProxyUtils.getSingletonTarget(database);
+        return inner == null ? database : unwrap(inner);
+    }
+
+    @Override
+    public void run(OpenSlot slot) throws Exception {
+        method.runSlot(slot.time(), slot.token(), new Attempts(slot)::commit);
+    }
+
+    private int timeoutSeconds() {
+        return definition.getTimeout() == TransactionDefinition.TIMEOUT_DEFAULT
+                        && manager instanceof AbstractPlatformTransactionManager withDefault
+                ? withDefault.getDefaultTimeout()
+                : definition.getTimeout();
+    }
+
+    /**
+     * Returns the definition of a transaction that begins before the delay of a retry. That delay must not use up the
+     * timeout, and Hibernate's own deadline cannot be extended later. So the transaction begins with a long timeout,
+     * which {@link #restartTimeout} shortens.
+     */
+    private TransactionDefinition definitionForRetry() {
+        DefaultTransactionDefinition waiting = new DefaultTransactionDefinition(definition);
+        if (timeoutSeconds() != TransactionDefinition.TIMEOUT_DEFAULT) {
+            waiting.setTimeout(WAITING_TIMEOUT_SECONDS);
+        }
+        return waiting;
+    }
+
+    /**
+     * Restarts the timeout of the current transaction. Beginning a new transaction instead would lose what advice has
+     * written in this one.
+     */
+    private void restartTimeout() {
+        if (timeoutSeconds() == TransactionDefinition.TIMEOUT_DEFAULT) {
+            return;
+        }
+        for (Object resource :
+                TransactionSynchronizationManager.getResourceMap().values()) {
+            if (resource instanceof ResourceHolderSupport holder && holder.hasTimeout()) {
+                holder.setTimeoutInSeconds(timeoutSeconds());
+            }
+        }
+    }
+
+    /**
+     * The transactions of one slot. Advice such as {@code @Retryable} may call the method several times, so a failed
+     * call is rolled back at once, and a new transaction begins for whatever that advice does next.
+     */
+    private final class Attempts {
+        private final OpenSlot slot;
+        private final Thread thread = Thread.currentThread();
+        /** Null between two transactions. */
+        private @Nullable TransactionStatus status;
+        /** Why no transaction could follow a failed attempt, or null. */
+        private @Nullable Exception retryBlocker;
+
+        Attempts(OpenSlot slot) {
+            this.slot = slot;
+        }
+
+        @Nullable
+        Object commit() throws Exception {
+            try {
+                begin(definition);
+                method.callForJob(call -> AttemptInvocation.proceed((ProxyMethodInvocation) call, this::attempt));
+                checkMayContinue();
+                // This is registered after the method's own callbacks, so that the slot's row is locked as briefly as
+                // possible.
+                TransactionSynchronizationManager.registerSynchronization(new MarkDone(slot, connection(), status));
+            } catch (Throwable e) {
+                try {
+                    rollBack();
+                } catch (RuntimeException alsoFailed) {
+                    e.addSuppressed(alsoFailed);
+                }
+                throw e;
+            }
+            manager.commit(status);
+            return null;
+        }
+
+        private @Nullable Object attempt(MethodInvocation call) throws Throwable {
+            checkMayContinue();
+            restartTimeout();
+            try {
+                return call.proceed();
+            } catch (Throwable e) {
+                try {
+                    rollBack();
+                    slot.checkRolledBack();
+                    begin(definitionForRetry());
+                } catch (SQLException | RuntimeException alsoFailed) {
+                    retryBlocker = alsoFailed;
+                }
+                throw e;
+            }
+        }
+
+        private void checkMayContinue() throws Exception {
+            if (!thread.equals(Thread.currentThread())) {
+                throw new IllegalStateException("AOP advice has moved " + method.name()
+                        + " to another thread, where it would run outside its exactly-once transaction: remove that"
+                        + " advice");
+            } else if (retryBlocker != null) {
+                throw retryBlocker;
+            }
+        }
+
+        private void begin(TransactionDefinition wanted) throws SQLException {
+            status = manager.getTransaction(wanted);
+            if (!status.isNewTransaction() || !TransactionSynchronizationManager.hasResource(database)) {
+                throw new IllegalStateException(
+                        "the transaction manager has not begun a transaction of its own with a JDBC"
+                                + " connection. With JPA, it needs the JpaDialect of your provider");
+            }
+            slot.begin(DataSourceUtils.getConnection(database));
+        }
+
+        private Connection connection() {
+            return DataSourceUtils.getTargetConnection(DataSourceUtils.getConnection(database));
+        }
+
+        private void rollBack() {
+            TransactionStatus open = status;
+            status = null;
+            if (open != null) {
+                manager.rollback(open);
+            }
+        }
+    }
+
+    private record MarkDone(OpenSlot slot, Connection connection, TransactionStatus status)
+            implements TransactionSynchronization {
+        @Override
+        public void beforeCommit(boolean readOnly) {
+            status.flush();
+            try {
+                slot.markDone(connection);
+            } catch (SQLException e) {
+                throw new UncategorizedSQLException("recording the scheduled run as done", null, e);
+            }
+        }
+
+        @Override
+        public void afterCompletion(int outcome) {
+            slot.end();
+        }
+    }
+}

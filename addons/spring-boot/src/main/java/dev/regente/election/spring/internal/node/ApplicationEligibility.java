@@ -1,0 +1,62 @@
+package dev.regente.election.spring.internal.node;
+
+import dev.regente.election.Eligibility;
+import dev.regente.election.EligibilityCheck;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
+
+/**
+ * Decides whether this instance may lead the application or a job group: it must be ready for traffic, and all its
+ * {@link EligibilityCheck} beans must agree.
+ */
+public final class ApplicationEligibility {
+    private final ApplicationAvailability availability;
+    private final ObjectProvider<EligibilityCheck> checks;
+    private volatile @Nullable Eligibility last;
+    private long answeredNanos;
+
+    public ApplicationEligibility(ApplicationAvailability availability, ObjectProvider<EligibilityCheck> checks) {
+        this.availability = availability;
+        this.checks = checks;
+    }
+
+    /**
+     * Runs the checks. An {@link EligibilityCheck} is never called concurrently, so a caller that had to wait for
+     * another one reuses that caller's result.
+     */
+    public Eligibility check() throws Exception {
+        long askedNanos = System.nanoTime();
+        synchronized (this) {
+            if (last == null || answeredNanos - askedNanos <= 0) {
+                try {
+                    last = runChecks();
+                } catch (Exception e) {
+                    last = null;
+                    throw e;
+                }
+                answeredNanos = System.nanoTime();
+            }
+            return last;
+        }
+    }
+
+    /** Returns whether the last check found this instance eligible. Does not block. */
+    public boolean wasEligible() {
+        return Eligibility.eligible().equals(last);
+    }
+
+    private Eligibility runChecks() throws Exception {
+        if (availability.getReadinessState() != ReadinessState.ACCEPTING_TRAFFIC) {
+            return Eligibility.notEligible("the application is not ready");
+        }
+        for (EligibilityCheck check : checks.orderedStream().toList()) {
+            Eligibility answer = check.check();
+            if (answer.verdict() != Eligibility.Verdict.ELIGIBLE) {
+                return answer;
+            }
+        }
+        return Eligibility.eligible();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.regente.election.spring.internal.node;
+
+import dev.regente.election.Lead;
+import dev.regente.election.Leadership;
+import dev.regente.election.RevokeReason;
+import dev.regente.election.spring.LeadershipEvent;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.event.ContextClosedEvent;
+
+/**
+ * Publishes the callbacks of the election as {@link LeadershipEvent}s, with exactly one {@code Revoked} for each
+ * {@code Elected}.
+ */
+public final class LeadershipEvents implements ApplicationListener<ContextClosedEvent> {
+    private final ApplicationContext context;
+    /** The leadership for which {@code Elected} has been published and {@code Revoked} has not. */
+    private final AtomicReference<@Nullable Lead> announced = new AtomicReference<>();
+
+    private volatile @Nullable Thread callbackThread;
+    private volatile boolean closing;
+
+    public LeadershipEvents(ApplicationContext context) {
+        this.context = context;
+    }
+
+    public void publishElected(Lead lead) {
+        callbackThread = Thread.currentThread();
+        announced.set(lead);
+        context.publishEvent(new LeadershipEvent.Elected(lead));
+    }
+
+    public void publishRevoked(Lead lead, RevokeReason reason) {
+        if (announced.compareAndSet(lead, null)) {
+            context.publishEvent(new LeadershipEvent.Revoked(lead, reason));
+        }
+    }
+
+    public void publishLeaderChanged(Leadership now) {
+        context.publishEvent(new LeadershipEvent.LeaderChanged(now));
+    }
+
+    @Override
+    public void onApplicationEvent(ContextClosedEvent event) {
+        closing |= event.getApplicationContext() == context;
+    }
+
+    /**
+     * Called when the election has stopped. If a listener is closing the context, {@code onRevoked} would run only
+     * after all beans are gone, so its event is published now, inside that call of {@code close}.
+     */
+    void onElectionStopped() {
+        Lead lead = announced.get();
+        if (closing && lead != null && Thread.currentThread() == callbackThread) {
+            publishRevoked(lead, RevokeReason.CLOSED);
+        }
+    }
+}
