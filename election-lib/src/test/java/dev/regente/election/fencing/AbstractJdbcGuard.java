@@ -51,7 +51,7 @@ public abstract class AbstractJdbcGuard {
                     assertThat(e.token()).isEqualTo(6);
                     assertThat(e.highest()).isEqualTo(7);
                 })
-                .hasMessage("the token 6 is stale: '" + resource + "' has seen 7");
+                .hasMessage("the token 6 is stale: '" + resource + "' has seen 7, the token of a newer leader");
         assertThat(written()).containsExactly(5L, 5L, 7L);
         assertThat(highest()).isEqualTo(7);
     }

@@ -41,7 +41,7 @@ class GuardTest {
                     assertThat(e.highest()).isEqualTo(7);
                 })
                 .hasMessageContaining("the token 6 is stale: ")
-                .hasMessageEndingWith(" has seen 7");
+                .hasMessageEndingWith(" has seen 7, the token of a newer leader");
         assertThat(done).containsExactly("5", "5 again", "7");
         assertThat(guard.highest()).isEqualTo(7);
     }

@@ -304,7 +304,7 @@ class ScheduledJobTest {
         assertThat(nodes.jobs.get(2).whyNotRunning()).isEmpty();
         nodes.poll(2);
         assertThat(nodes.jobs.get(2).whyNotRunning())
-                .hasValueSatisfying(why -> assertThat(why).contains("token 5", "smaller 1"));
+                .hasValueSatisfying(why -> assertThat(why).contains("token 5", "smaller token 1"));
         nodes.lead(2, 6);
         nodes.poll(2);
         assertThat(nodes.jobs.get(2).whyNotRunning()).isEmpty();
@@ -323,7 +323,7 @@ class ScheduledJobTest {
         nodes.lead(2, 6);
         nodes.poll(2, 2, 2);
         assertThat(nodes.jobs.get(2).whyNotRunning())
-                .hasValueSatisfying(why -> assertThat(why).contains("token 9", "smaller 6"));
+                .hasValueSatisfying(why -> assertThat(why).contains("token 9", "smaller token 6"));
     }
 
     @Test

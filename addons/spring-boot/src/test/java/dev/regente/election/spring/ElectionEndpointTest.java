@@ -101,7 +101,8 @@ class ElectionEndpointTest {
             assertThat(endpoint.state().get("jobs").toString()).matches("\\{Report.run=\\{nextSlot=.*T02:00:00Z}}");
             assertThat(endpoint.run("Report.run")).isEqualTo(Map.of("done", true));
             assertThat(Report.RUNS).containsExactly("slot Optional.empty");
-            assertThat(endpoint.run("report")).containsEntry("reason", "there is no job 'report', only [Report.run]");
+            assertThat(endpoint.run("report"))
+                    .containsEntry("reason", "there is no job 'report'; the jobs are [Report.run]");
             election.follow(2);
             assertThat(endpoint.run("Report.run")).containsEntry("reason", "this node is not the leader: ask node 2");
             assertThat(endpoint.handOff(null)).containsEntry("done", false);

@@ -213,7 +213,9 @@ class OrdinaryDayJobsIT {
             await(() -> log.text().contains("and the next one is due"));
             long reportedAt = heartbeats();
             await(() -> heartbeats() > reportedAt + 3);
-            assertThat(log.text()).contains("export: the slot").containsOnlyOnce("and the next one is due");
+            assertThat(log.text())
+                    .contains("export: the run scheduled for")
+                    .containsOnlyOnce("and the next one is due");
         } finally {
             Hangs.MAY_END.countDown();
         }

@@ -232,7 +232,7 @@ class SchedulerTest {
     static class FinalProcessor {
         @Bean
         static ScheduledAnnotationBeanPostProcessor processor() {
-            return new Subclass();
+            return new FinalSubclass();
         }
 
         @Bean
@@ -240,14 +240,14 @@ class SchedulerTest {
             return new Jobs();
         }
 
-        static final class Subclass extends ScheduledAnnotationBeanPostProcessor {}
+        static final class FinalSubclass extends ScheduledAnnotationBeanPostProcessor {}
     }
 
     @Test
     void processorWhoseCallsCannotBeRecognisedFailsTheStart() {
         assertThatThrownBy(() -> TestContext.start(FakeElection.leading(), FinalProcessor.class))
                 .rootCause()
-                .hasMessageContaining("FinalProcessor$Subclass")
+                .hasMessageContaining("FinalProcessor$FinalSubclass")
                 .hasMessageContaining("not final");
     }
 }
