@@ -48,7 +48,10 @@ public final class DemoCommand implements Callable<Integer> {
     @Option(names = "--seconds", description = "With --auto: how long to sell, 10 to 3600 (default: 30).")
     private int seconds = 30;
 
-    @Option(names = "--clients", defaultValue = "4", description = "With --auto: how many sell at once (default: 4).")
+    @Option(
+            names = "--clients",
+            defaultValue = "4",
+            description = "With --auto: how many clients sell at once (default: 4).")
     private int clients;
 
     @Option(names = "--rate", description = "With --auto: sales a second, all clients together (default: 100).")
@@ -75,7 +78,9 @@ public final class DemoCommand implements Callable<Integer> {
         between("--seconds", seconds, 10, 3600);
         between("--clients", clients, 1, 64);
         between("--rate", rate, 1, 5000);
-        require(language == null || language.equals("pt") || language.equals("en"), "--lang is pt or en");
+        require(
+                language == null || language.equals("pt") || language.equals("en"),
+                "--lang must be pt or en, not " + language);
         Locale locale = language == null ? Locale.getDefault() : Locale.forLanguageTag(language);
         List<String> server = new ArrayList<>(List.of("--algorithm", AlgorithmConverter.word(algorithm)));
         if (!auto) {
@@ -94,7 +99,9 @@ public final class DemoCommand implements Callable<Integer> {
     }
 
     private void between(String option, int value, int least, int most) {
-        require(value >= least && value <= most, option + " is between " + least + " and " + most + ", not " + value);
+        require(
+                value >= least && value <= most,
+                option + " must be between " + least + " and " + most + ", not " + value);
     }
 
     private void require(boolean held, String message) {

@@ -21,7 +21,7 @@ import picocli.CommandLine.Spec;
             "",
             "To change the key of a running cluster: add a key with --add and copy the file to all nodes; once all have it,",
             "delete the line of the old key and copy again. Running nodes read the file within seconds.",
-            "Exit codes: 2 the file is there already, or cannot be read or written."
+            "Exit codes: 2 the file already exists, or cannot be read or written."
         })
 public final class KeyCommand implements Callable<Integer> {
     @Spec
@@ -30,7 +30,7 @@ public final class KeyCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "The file to create; only you will be able to read it.")
     Path file;
 
-    @Option(names = "--add", description = "Put a new key before those that the file has.")
+    @Option(names = "--add", description = "Add a new key to an existing file, as its first key.")
     boolean add;
 
     @Override

@@ -97,9 +97,10 @@ final class LedProcess {
                     return OptionalInt.of(main.exitValue());
                 }
             }
-            String why =
-                    closed ? "this node ends" : transferWanted ? "another node is to lead" : "the lead is about to end";
-            log.accept(why + ": ending " + command.get(0));
+            String why = closed
+                    ? "this node is shutting down"
+                    : transferWanted ? "leadership is being transferred" : "the lease is about to expire";
+            log.accept(why + ": stopping " + command.get(0));
             stop(program, leaseLeft);
             return OptionalInt.empty();
         }

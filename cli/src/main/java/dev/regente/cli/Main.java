@@ -283,7 +283,7 @@ public final class Main {
                 ? unknown.getUnmatched().stream()
                 : Arrays.stream(args).limit(1);
         return suspects.filter(argument -> argument.startsWith("@"))
-                .map(argument -> "there is no file of options " + argument.substring(1) + " that this user may read")
+                .map(argument -> "the options file " + argument.substring(1) + " does not exist or is not readable")
                 .findFirst();
     }
 

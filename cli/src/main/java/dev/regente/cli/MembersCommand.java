@@ -29,9 +29,9 @@ import picocli.CommandLine.Spec;
             "Examples:",
             "  ${COMMAND-FULL-NAME} members --peers 1=10.0.0.1:7101,2=10.0.0.2:7101,3=10.0.0.3:7101 --key cluster.key",
             "  ${COMMAND-FULL-NAME} add 4=10.0.0.4:7101 --peers ...    node 4 runs already, with /observer after its address",
-            "  ${COMMAND-FULL-NAME} remove 2 --peers ...               one that leads hands the lead over first",
-            "  ${COMMAND-FULL-NAME} move 3=10.0.0.9:7101 --peers ...   the same disk at another address",
-            "A change can be interrupted and given again. Exit codes: 0 done, 1 refused or nobody answers, 2 wrong use."
+            "  ${COMMAND-FULL-NAME} remove 2 --peers ...               a leader transfers leadership first",
+            "  ${COMMAND-FULL-NAME} move 3=10.0.0.9:7101 --peers ...   node 3 keeps its disk, but has a new address",
+            "You can interrupt a change and repeat the command. Exit codes: 0 done, 1 refused or nobody answers, 2 wrong use."
         })
 public final class MembersCommand implements Callable<Integer> {
     static final List<String> ACTIONS = List.of("members", "add", "remove", "move");
@@ -50,7 +50,7 @@ public final class MembersCommand implements Callable<Integer> {
             description = "Nodes to ask; one that answers is enough, as it names the others.")
     private String peers;
 
-    @Option(names = "--cluster", description = "The name of the cluster, if the nodes have one of their own.")
+    @Option(names = "--cluster", description = "The name of the cluster, if the nodes were started with --cluster.")
     private String cluster;
 
     @Option(names = "--id", description = "With a certificate: the number of the node that it names.")
@@ -59,8 +59,8 @@ public final class MembersCommand implements Callable<Integer> {
     @Option(
             names = "--force",
             description = {
-                "With add or remove: also if no majority of the voters would answer afterwards, which stops the",
-                "cluster until one does; with add, also if the number had another disk, which is gone for good."
+                "With add or remove: proceed even if no majority would be reachable afterwards, which stops the",
+                "cluster until one is. With add: also accept a new disk under a number whose old disk is lost."
             })
     private boolean force;
 
@@ -85,8 +85,8 @@ public final class MembersCommand implements Callable<Integer> {
         if (!ACTIONS.contains(word)) {
             throw new ParameterException(
                     spec.commandLine(),
-                    "'" + word + "' is no action: there are " + String.join(", ", ACTIONS)
-                            + ", and replace for a lost disk");
+                    "'" + word + "' is not an action: use " + String.join(", ", ACTIONS)
+                            + ", or replace for a lost disk");
         }
         action = word;
     }
@@ -100,7 +100,7 @@ public final class MembersCommand implements Callable<Integer> {
                     lists ? "members takes no node" : action + " needs a node, such as " + example());
         }
         if (force && (lists || action.equals("move"))) {
-            throw new IllegalArgumentException("--force belongs to add and remove");
+            throw new IllegalArgumentException("--force can be used only with add and remove");
         }
         try {
             if (!lists) {
@@ -114,7 +114,8 @@ public final class MembersCommand implements Callable<Integer> {
             long voters =
                     all.stream().filter(each -> each.role() != Role.OBSERVER).count();
             if (!lists) {
-                out.println("voters: " + voters + "; the cluster survives the loss of " + (voters - 1) / 2);
+                out.println(
+                        "voters: " + voters + "; the cluster survives the loss of " + (voters - 1) / 2 + " of them");
             }
             all.forEach(each -> out.printf(
                     Locale.ROOT,
@@ -141,7 +142,8 @@ public final class MembersCommand implements Callable<Integer> {
         int equals = node.indexOf('=');
         String number = equals < 0 ? node : node.substring(0, equals);
         if (!number.matches("[1-9][0-9]{0,8}") || (equals < 0) != action.equals("remove")) {
-            throw new IllegalArgumentException("'" + node + "' does not fit " + action + ": give " + example());
+            throw new IllegalArgumentException(
+                    "'" + node + "' is not a valid argument of " + action + ": give, for example, " + example());
         }
         int changed = Integer.parseInt(number);
         String address = node.substring(equals + 1);
@@ -150,7 +152,7 @@ public final class MembersCommand implements Callable<Integer> {
             case "move" -> members.move(changed, address, this::waiting);
             default -> {
                 if (members.list().stream().noneMatch(each -> each.id() == changed)) {
-                    out.println("node " + changed + " is no member");
+                    out.println("node " + changed + " is not a member");
                 }
                 members.remove(changed, this::waiting);
             }

@@ -102,7 +102,7 @@ public final class NodeCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = DurationConverter.class,
             description =
-                    "Ask this often whether this node leads, and print the first answer after each pause of the process.")
+                    "For tests: check at this interval whether this node leads, and print the first result after each pause of the process.")
     Duration probe;
 
     @Mixin
@@ -180,7 +180,7 @@ public final class NodeCommand implements Callable<Integer> {
             throw new IllegalArgumentException("'" + action + "' is not an action: give replace, or leave it out");
         }
         if (force && action == null) {
-            throw new IllegalArgumentException("--force belongs to regente node replace");
+            throw new IllegalArgumentException("--force can be used only with regente node replace");
         }
         if (action != null && node.data == null) {
             throw new IllegalArgumentException("replace needs --data DIR, an empty directory");

@@ -44,7 +44,8 @@ record NodeConsole(Election election, Reader in, PrintStream errors) {
         } else if (words[0].equals("step-down") && words.length == 2 && duration(words[1]) != null) {
             election.stepDown(duration(words[1]));
         } else {
-            errors.println("regente node: '" + line + "' is no command: hand-off, hand-off 2, step-down 10s");
+            errors.println(
+                    "regente node: '" + line + "' is not a command. Use one of: hand-off, hand-off 2, step-down 10s");
         }
     }
 

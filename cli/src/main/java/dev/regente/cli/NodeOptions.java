@@ -31,7 +31,8 @@ final class NodeOptions {
     @Option(
             names = "--peers",
             paramLabel = "1=HOST:PORT,...",
-            description = "All nodes with this one, the same text on each; /observer after the address of an observer.")
+            description =
+                    "All nodes, including this one; use the same list on each. Add /observer after the address of an observer.")
     private String peers;
 
     @Mixin
@@ -72,7 +73,10 @@ final class NodeOptions {
     @Option(names = "--volatile", description = "Store no votes: after restarts a token may be given twice.")
     private boolean volatileData;
 
-    @Option(names = "--bind", paramLabel = "HOST:PORT", description = "Where to listen, if not as --peers says.")
+    @Option(
+            names = "--bind",
+            paramLabel = "HOST:PORT",
+            description = "The address to listen on, if it differs from this node's address in --peers.")
     private String bind;
 
     @Mixin
@@ -135,7 +139,7 @@ final class NodeOptions {
                     "give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");
         }
         if (data == null && !volatileData) {
-            throw new IllegalArgumentException("give --data DIR, or --volatile for a node that forgets its promises");
+            throw new IllegalArgumentException("give --data DIR, or --volatile for a node that stores no votes");
         }
         builder.node(id);
         try {

@@ -105,10 +105,10 @@ final class OptionsFiles {
         try (InputStream in = new BufferedInputStream(new FileInputStream(file))) {
             bytes = in.readNBytes(MAX_BYTES + 1);
         } catch (IOException e) {
-            throw new IllegalArgumentException("cannot read the file of options " + e.getMessage(), e);
+            throw new IllegalArgumentException("cannot read the options file " + e.getMessage(), e);
         }
         if (bytes.length > MAX_BYTES) {
-            throw new IllegalArgumentException("the file of options " + file + " is larger than 1 MiB");
+            throw new IllegalArgumentException("the options file " + file + " is larger than 1 MiB");
         }
         return decode(bytes).replaceAll("(?m)^\uFEFF", "");
     }

@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
             "In each pod of a Deployment, or on any machines that share a database:",
             "  regente run --cluster worker --kubernetes -- python3 worker.py",
             "  regente run --cluster worker --database jdbc:postgresql://db/orders?user=orders -- python3 worker.py",
-            "Exit codes: that of the program, if it exits by itself, but 1 for its 2; 1 the node had to give up, or cannot",
+            "Exit codes: the program's own if it exits by itself (its 2 becomes 1); 1 the node has failed, or cannot",
             "start at this moment; 2 the command line, the configuration or the data is wrong; 130 or 143 when stopped."
         })
 public final class RunCommand implements Callable<Integer> {
@@ -133,9 +133,9 @@ public final class RunCommand implements Callable<Integer> {
             observation.describe(node.id, builder);
             election = builder.build();
             Log.of(RunCommand.class)
-                    .info("joins the cluster '{}' (--cluster), whose leader runs {}", node.cluster, program.get(0));
+                    .info("Joining the cluster '{}' (--cluster), whose leader runs {}", node.cluster, program.get(0));
             if (!tools.shell()) {
-                say("without " + ProgramGuard.SHELL + " the program goes on if this process is killed");
+                say(ProgramGuard.SHELL + " is missing, so the program will keep running if this process is killed");
             }
             observation.startHttp(election, event -> say(event.explanation().toSentence()));
             election.start();

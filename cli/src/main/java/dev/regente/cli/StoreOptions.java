@@ -28,7 +28,7 @@ final class StoreOptions {
     @Option(
             names = "--database-password",
             paramLabel = "FILE",
-            description = "The file with the password of --database (the variable REGENTE_DATABASE_PASSWORD).")
+            description = "The file with the password of --database (default: the variable REGENTE_DATABASE_PASSWORD).")
     private Path password;
 
     /** Returns the option that names a store; null if there is none. */
@@ -37,7 +37,7 @@ final class StoreOptions {
             throw new IllegalArgumentException("give --kubernetes or --database, not both");
         }
         if (password != null && database == null) {
-            throw new IllegalArgumentException("--database-password belongs to --database");
+            throw new IllegalArgumentException("--database-password can be used only with --database");
         }
         return kubernetes ? "--kubernetes" : database == null ? null : "--database";
     }

@@ -38,12 +38,12 @@ class DemoCommandIT {
 
     @ParameterizedTest
     @CsvSource({
-        "--nodes, 2, --nodes is between 3 and 9",
-        "--port, 65534, --port is between 1 and 65533",
-        "--seconds, 5, --seconds is between 10 and 3600",
-        "--rate, 0, --rate is between 1 and 5000",
+        "--nodes, 2, --nodes must be between 3 and 9",
+        "--port, 65534, --port must be between 1 and 65533",
+        "--seconds, 5, --seconds must be between 10 and 3600",
+        "--rate, 0, --rate must be between 1 and 5000",
         "--algorithm, raft, is not an algorithm: bully or ring",
-        "--lang, xx, --lang is pt or en"
+        "--lang, xx, --lang must be pt or en"
     })
     void invalidCommandLineIsRejectedInOneLine(String option, String value, String message) {
         StringWriter err = new StringWriter();

@@ -50,6 +50,6 @@ class InstallationTest {
         server.setErr(new PrintWriter(err, true));
         Path missing = directory.resolve("none.options");
         assertThat(server.execute("@" + missing)).isEqualTo(2);
-        assertThat(err.toString()).contains("there is no file of options " + missing);
+        assertThat(err.toString()).contains("the options file " + missing + " does not exist");
     }
 }

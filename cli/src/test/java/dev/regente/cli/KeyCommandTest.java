@@ -36,7 +36,7 @@ class KeyCommandTest {
         assertThat(execute(file.toString())).isEqualTo(2);
         assertThat(err.toString().lines())
                 .containsExactly(
-                        "regente key: " + file + " is there already: add a key to it with --add, or give another name");
+                        "regente key: " + file + " already exists: add a key to it with --add, or give another name");
         assertThat(execute(file.toString(), "--add")).isZero();
         assertThat(new SharedKeyFile(file).load().ids()).hasSize(2).endsWith(first.get(0));
         String secret = Files.readString(file).split("\\s+")[1];
@@ -46,6 +46,6 @@ class KeyCommandTest {
     @Test
     void addingToMissingKeyFileIsRejected() {
         assertThat(execute(directory.resolve("none").toString(), "--add")).isEqualTo(2);
-        assertThat(err.toString().lines()).hasSize(1).first().asString().contains("is not there");
+        assertThat(err.toString().lines()).hasSize(1).first().asString().contains("does not exist");
     }
 }

@@ -110,7 +110,7 @@ class LedProcessIT {
             assertThat(awaitFile("end")).isEqualTo("bye");
             assertThat(program.mayRun(lead)).isFalse();
         }
-        assertThat(log).hasSize(2).last().asString().isEqualTo("this node ends: ending sh");
+        assertThat(log).hasSize(2).last().asString().isEqualTo("this node is shutting down: stopping sh");
     }
 
     /** The search for processes that are not known yet finds the clean-up too, which must get no SIGTERM. */
@@ -141,7 +141,7 @@ class LedProcessIT {
         leads.set(false);
         assertThat(status.get()).isEmpty();
         assertThat(ids).noneMatch(LedProcessIT::isAlive);
-        assertThat(log).contains("the lead is about to end: ending sh", "sh did not end in time: killed");
+        assertThat(log).contains("the lease is about to expire: stopping sh", "sh did not end in time: killed");
     }
 
     /** Each helper is an orphan from its start. The main process exits when the helper runs. */

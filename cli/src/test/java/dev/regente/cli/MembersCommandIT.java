@@ -57,7 +57,7 @@ class MembersCommandIT {
             assertThat(run(0, "node", "members", "--peers", each[1] + "," + each[3]))
                     .as("the first one is dead")
                     .contains("1    voter", "3    voter", "4    voter", "leads");
-            assertThat(run(0, "node", "remove", "9", "--peers", first)).contains("node 9 is no member");
+            assertThat(run(0, "node", "remove", "9", "--peers", first)).contains("node 9 is not a member");
             assertThat(run(1, "node", "add", "9" + each[0].substring(1), "--peers", first))
                     .contains("n1 is at");
         } finally {
@@ -69,9 +69,9 @@ class MembersCommandIT {
     void wrongUseNamesTheRemedy() {
         String peers = "1=127.0.0.1:1";
         assertThat(run(2, "node", "add", "--peers", peers)).contains("add needs a node, such as 4=10.0.0.4:7101");
-        assertThat(run(2, "node", "remove", "4=x:1", "--peers", peers)).contains("does not fit remove: give 2");
+        assertThat(run(2, "node", "remove", "4=x:1", "--peers", peers)).contains("is not a valid argument of remove: give, for example, 2");
         assertThat(run(2, "node", "members", "3", "--peers", peers)).contains("members takes no node");
-        assertThat(run(2, "node", "member")).contains("'member' is no action: there are members, add,");
+        assertThat(run(2, "node", "member")).contains("'member' is not an action: use members, add,");
         assertThat(run(2, "node", "add", "4=127.0.0.1", "--peers", peers)).contains("127.0.0.1");
         assertThat(run(2, "node", "move", "4=127.0.0.1:99999", "--peers", peers))
                 .contains("99999");

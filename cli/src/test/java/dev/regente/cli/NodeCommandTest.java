@@ -57,10 +57,10 @@ class NodeCommandTest {
                 "--id 1 --volatile | --peers",
                 "--peers PEERS --volatile | --id",
                 "--id 1 --peers PEERS --volatile --keys secret | Unknown option",
-                "--id 1 --peers PEERS --volatile --key no-such-file | the key file no-such-file is not there",
+                "--id 1 --peers PEERS --volatile --key no-such-file | the key file no-such-file does not exist",
                 "--id 1 --peers PEERS --volatile --tls-cert a | certificates need --tls-cert, --tls-ca, and --tls-key",
                 "--id 1 --peers PEERS --volatile --key a --tls-ca b | give --key or certificates, not both",
-                "--id 1 --peers PEERS --volatile --tls-cert a --tls-key b --tls-ca no-ca | authority no-ca is not there",
+                "--id 1 --peers PEERS --volatile --tls-cert a --tls-key b --tls-ca no-ca | authority no-ca does not exist",
             })
     void invalidCommandLineIsRejectedInOneLine(String args, String message) {
         List<String> words = new ArrayList<>();

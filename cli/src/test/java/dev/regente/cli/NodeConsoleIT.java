@@ -51,8 +51,8 @@ class NodeConsoleIT {
         String commands = "hand-off, hand-off 2, step-down 10s";
         assertThat(errors.toString(StandardCharsets.UTF_8).lines())
                 .containsExactly(
-                        "regente node: 'fly away' is no command: " + commands,
-                        "regente node: 'hand-off 0' is no command: " + commands,
-                        "regente node: 'step-down soon' is no command: " + commands);
+                        "regente node: 'fly away' is not a command. Use one of: " + commands,
+                        "regente node: 'hand-off 0' is not a command. Use one of: " + commands,
+                        "regente node: 'step-down soon' is not a command. Use one of: " + commands);
     }
 }

@@ -74,7 +74,7 @@ class RunCommandIT {
         assertThat(line.<RunCommand>getCommand().node.timing.lease()).hasSeconds(5);
         assertThat(line.getUsageMessage().replaceAll("\\s+", " "))
                 .contains("for this long (5s)")
-                .doesNotContain("at the level leased");
+                .doesNotContain("level leased");
     }
 
     /** In a process namespace of its own, as in a container, where nobody reaps the helper. */

@@ -184,7 +184,8 @@ public final class Attachment<M> {
         Set<String> names = new TreeSet<>();
         for (Attachment<?> each : all) {
             if (!names.add(each.name)) {
-                throw new IllegalArgumentException("two attachments are called " + each.name);
+                throw new IllegalArgumentException(
+                        "two attachments are called " + each.name + ": give each a name of its own");
             }
         }
     }

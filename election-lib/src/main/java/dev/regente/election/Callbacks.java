@@ -90,11 +90,11 @@ final class Callbacks {
     void checkLevel(Safety safety) {
         if (safety == Safety.CLASSIC && check != null) {
             throw new IllegalArgumentException(
-                    "eligibleWhen: nobody is asked at the level classic; use tokens or leased");
+                    "eligibleWhen: the safety level classic has no eligibility checks; use tokens or leased");
         }
         if (safety == Safety.CLASSIC && backOff != null) {
             throw new IllegalArgumentException(
-                    "stepDownWhenOnElectedFails: nobody steps down at the level classic; use tokens or leased");
+                    "stepDownWhenOnElectedFails: a leader cannot step down at the safety level classic; use tokens or leased");
         }
     }
 
@@ -105,7 +105,7 @@ final class Callbacks {
 
     private static Objection objection(Eligibility answer) {
         if (answer == null) {
-            return new Objection("its eligibility check answered null", true);
+            return new Objection("its eligibility check returned null", true);
         }
         return answer.verdict() == Eligibility.Verdict.ELIGIBLE
                 ? Objection.NONE

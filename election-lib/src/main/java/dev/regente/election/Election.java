@@ -62,7 +62,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException if the election runs or was closed, also during this call; nothing is changed
      */
     public Election start() throws ElectionStartException {
-        requireOwnNode("an election is started once");
+        requireOwnNode("start() cannot be called on an election of an ElectionNode: open() has started it");
         Attachment.checkNames(local.attachments);
         node.start();
         return this;
@@ -159,7 +159,7 @@ public final class Election implements LeaderElection, AutoCloseable {
      * @throws IllegalStateException for an election of an {@link ElectionNode}, which is closed and opened instead
      */
     public void stop() {
-        requireOwnNode("an election of a node with many is closed, and opened again");
+        requireOwnNode("stop() cannot be called on an election of an ElectionNode: close it, and open a new one");
         node.stop();
     }
 

@@ -424,7 +424,7 @@ public final class ElectionBuilder {
     public Election build() {
         if (!callbacks.memberRights.equals(MemberRights.ALL) && !(security instanceof Security.Certificates)) {
             throw new IllegalArgumentException("--members-changed-by (membersChangedBy() in code) needs certificates:"
-                    + " a shared key does not say who asks");
+                    + " a shared key does not identify who requests a change");
         }
         LocalElection single = new LocalElection("", config(), callbacks.copy(), List.copyOf(attachments));
         return new Election(new SingleElectionNode(single, warmUp()), single);
@@ -450,8 +450,8 @@ public final class ElectionBuilder {
     public ElectionNode buildNode() {
         if (!singleElectionMethods.isEmpty()) {
             throw new IllegalArgumentException(String.join(", ", singleElectionMethods)
-                    + ": not for a node of many elections; callbacks are set where an election is opened, and nothing is"
-                    + " attached");
+                    + ": not for a node of many elections (buildNode). Set callbacks on node.election(name);"
+                    + " attachments need build()");
         }
         ElectionConfig config = config();
         callbacks.checkLevel(config.safety());
@@ -472,8 +472,10 @@ public final class ElectionBuilder {
         check(self >= 1, "the id of this node is 1 or more, not " + self);
         check(
                 peers.isEmpty() || data != null || volatileData,
-                "this node needs a data directory: data(...), or volatileData() for a node that forgets");
-        check(peers.isEmpty() || data == null || !volatileData, "a node has a data directory or is volatile, not both");
+                "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test");
+        check(
+                peers.isEmpty() || data == null || !volatileData,
+                "a node has a data directory or is volatile, not both: remove one of the two settings");
         return withPeers(self);
     }
 
@@ -485,16 +487,18 @@ public final class ElectionBuilder {
     }
 
     private ElectionConfig withLeaseStore() {
-        check(self == 0, "node: the lease store gives each node its number");
-        check(peers.isEmpty(), "peers: the candidates find each other in the lease store");
-        check(data == null, "data: the lease store keeps what must last");
+        check(self == 0, "node: the lease store gives each node its number; remove this setting");
+        check(peers.isEmpty(), "peers: the candidates find each other in the lease store; remove this setting");
+        check(
+                data == null,
+                "data: the lease store keeps all state, so a node needs no data directory; remove this setting");
         check(
                 !store.settings().keepsKey() || security.equals(Security.NONE),
-                "security: the key of the candidates lies in the lease store");
+                "security: the lease store already provides the key of the candidates; remove this setting");
         check(
                 !(security instanceof Security.Certificates),
                 "security: a certificate needs a fixed node number; use a shared key");
-        check(attachments.isEmpty(), "attach: other kernels need fixed peers");
+        check(attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
         check(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
         // until the start, when it gets its own
         NodeId any = NodeId.of(1);

@@ -108,15 +108,15 @@ public record ElectionConfig(
             NodeId other = address.port() == 0 ? null : taken.put(address, id);
             if (other != null) {
                 throw new IllegalArgumentException("nodes " + other.number() + " and " + id.number()
-                        + " have one address, " + address + ": each node needs its own");
+                        + " have the same address, " + address + ": each node needs its own");
             }
         });
         check(
                 data.isEmpty() || !data.get().toString().isEmpty(),
-                "the data directory has no name: was a variable of the shell empty?");
+                "the path of the data directory is empty: is a shell variable unset?");
         Address.parse(bind);
         if (leaseStore != null) {
-            check(safety != Safety.CLASSIC, "safety: with a lease store it is TOKENS or LEASED");
+            check(safety != Safety.CLASSIC, "safety: a lease store needs TOKENS or LEASED, not CLASSIC");
             check(
                     preemption.toProtocol().kind() != PreemptionPolicy.Kind.AFTER_STABLE,
                     "preemption: with a lease store a leader leads until it stops or transfers the leadership; use handOff");
@@ -304,12 +304,12 @@ public record ElectionConfig(
             // the lease store gives the votes
             voters = 0;
         } else if (voters == 1) {
-            lines.add("1 voter survives no failure: list at least 3");
+            lines.add("the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
         } else if (voters == 2) {
-            lines.add("2 voters survive no failure, as 1 does: add a third, which may be a witness");
+            lines.add("a cluster of 2 voters stops when either of them fails: add a third, which may be a witness");
         } else if (voters % 2 == 0) {
-            lines.add(voters + " voters survive " + spare + (spare == 1 ? " failure" : " failures") + ", as "
-                    + (voters - 1) + " do: add one, or make one an observer");
+            lines.add(voters + " voters tolerate only " + spare + (spare == 1 ? " failure" : " failures")
+                    + ", the same as " + (voters - 1) + " voters: add a voter, or make one an observer");
         }
         if (voters > MAX_TESTED_VOTERS) {
             lines.add(voters + " voters are more than the " + MAX_TESTED_VOTERS

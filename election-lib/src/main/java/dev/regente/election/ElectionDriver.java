@@ -198,7 +198,7 @@ class ElectionDriver implements KernelSetup.Listener {
             // a later lead has its own onElected call, and must not end here
             if (state.leads(lead)) {
                 LOG.warn(
-                        "{}: gives up the {} because onElected failed, and is no candidate for {}",
+                        "{} gives up its {} because onElected failed, and will not be a candidate for {}",
                         config.self(),
                         lead,
                         Durations.text(pause));
@@ -266,7 +266,10 @@ class ElectionDriver implements KernelSetup.Listener {
             Service.parse(profile).ifPresent(service -> services.put(peer, service));
             ask(new ElectionAsk.Learn(NetworkSettings.member(peer, profile)));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
-            LOG.warn("{}: {} says of itself what this version does not understand", config.self(), peer);
+            LOG.warn(
+                    "{}: cannot read the role and priority that {} sent. Check that both nodes run compatible versions",
+                    config.self(),
+                    peer);
         }
     }
 

@@ -99,8 +99,8 @@ final class Generation implements NodeLoop.Owner {
         Optional<Path> missing = storage.findDeletedFile().filter(Files::notExists);
         if (missing.isPresent()) {
             throw new StorageException(
-                    missing.get() + " was deleted while this node ran: put the data directory back, or replace"
-                            + " the node as after a lost disk");
+                    missing.get() + " was deleted while this node ran: restore the data directory, or run"
+                            + " 'regente node replace' with an empty one");
         }
     }
 

@@ -32,7 +32,8 @@ public final class JdbcRegister implements LeaseStore {
     private JdbcRegister(
             DataSource database, TablePlace place, @Nullable String address, boolean hasPort, Duration interval) {
         if (address != null && !hasPort) {
-            throw new IllegalArgumentException("a candidate without a port is not reachable at " + address);
+            throw new IllegalArgumentException(
+                    "withoutPort() cannot be combined with reachableAt(" + address + "): use only one of them");
         }
         this.database = Objects.requireNonNull(database, "database");
         this.place = place;

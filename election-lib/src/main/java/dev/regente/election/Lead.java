@@ -66,7 +66,8 @@ public final class Lead {
      */
     public long token() {
         if (token == 0) {
-            throw new IllegalStateException("there are no tokens at the level classic");
+            throw new IllegalStateException(
+                    "there are no tokens at the level classic: use the safety level tokens or leased");
         }
         return token;
     }

@@ -79,15 +79,15 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
                     explanation.detail("reason").orElse(""));
         } else if (explanation.key().equals(ElectionKernel.RETURNED_FROM_COPY)) {
             LOG.warn(
-                    "{} hears from {} that another process has used its id and a copy of its data, or that its disk was rolled back."
-                            + " It has no vote until all other voters have answered it. If a clone of it runs, stop one of the two",
+                    "{} was told by {} that another process has used its id and a copy of its data, or that its disk was rolled back."
+                            + " It cannot vote until it has heard from all other voters. If a clone of this node is running, stop one of the two",
                     config.self(),
                     explanation.detail("toldBy").orElse(""));
             attachments.forEach(Attachment::passReturn);
             if (!attachments.isEmpty()) {
                 // the new boot number would overtake their queued messages, which peers would then take for those of
                 // the returned node
-                loop().reconnect("this node returns as a copy");
+                loop().reconnect("this node reconnects, because its data may be an old copy");
             }
         }
         super.explained(explanation, nanos);
@@ -190,8 +190,9 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     public Optional<String> whyFixed() {
         for (Attachment<?> each : attachments) {
             if (!each.followsMembers()) {
-                return Optional.of(each.name() + ", which runs beside the election, cannot follow a change: stop all"
-                        + " nodes, and start them with other peers");
+                return Optional.of(each.name()
+                        + ", which is attached to the election, does not support changes of the members: stop all"
+                        + " nodes, and start them with the new list of peers");
             }
         }
         return config.data().isEmpty()

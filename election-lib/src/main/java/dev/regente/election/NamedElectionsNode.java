@@ -98,7 +98,7 @@ final class NamedElectionsNode<E> extends Node {
         } else if (open.containsKey(election.name)) {
             throw new IllegalStateException("the election '" + election.name + "' is open on this node already");
         } else if (open.size() >= BundleWriter.MAX_ELECTIONS) {
-            throw new IllegalStateException(open.size() + " elections are open on this node, which is the most");
+            throw new IllegalStateException(open.size() + " elections are open on this node, which is the limit");
         }
         run(last, election);
         open.put(election.name, new Open<>(election, handle));

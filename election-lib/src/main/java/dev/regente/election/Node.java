@@ -168,7 +168,8 @@ abstract class Node implements Generation.Owner {
         } else if (before != State.NEW && before != State.STOPPED) {
             throw new IllegalStateException("the " + noun + " was started already");
         } else if (generation != null && !canRestart()) {
-            throw new IllegalStateException("an election with attached kernels is started once: build a new one");
+            throw new IllegalStateException(
+                    "an election with attached kernels can be started only once: build a new one");
         }
         state = State.STARTING;
         return before;
@@ -218,7 +219,7 @@ abstract class Node implements Generation.Owner {
         while (hasFailed && canRestart() && awaitRecovery(ended)) {
             try {
                 if (launch(true)) {
-                    LOG.warn("{} has started again after its failure", config().self());
+                    LOG.info("{} has restarted after its failure", config().self());
                 }
             } catch (ElectionStartException e) {
                 LOG.error("{} cannot start again after its failure: {}", config().self(), e.getMessage());
@@ -243,7 +244,10 @@ abstract class Node implements Generation.Owner {
         startedNanos = now + pause;
         pauseNanos = Math.min(LONGEST_PAUSE_NANOS, Math.max(FIRST_PAUSE_NANOS, 2 * pause));
         if (pause > 0) {
-            LOG.warn("{} starts again in {}", config().self(), Durations.text(Duration.ofNanos(pause)));
+            LOG.warn(
+                    "{} has failed repeatedly, and will restart in {}",
+                    config().self(),
+                    Durations.text(Duration.ofNanos(pause)));
         }
         for (long left = pause; left > 0 && state == State.RECOVERING; left = startedNanos - NanoClock.nanos()) {
             try {

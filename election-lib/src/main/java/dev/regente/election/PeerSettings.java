@@ -63,7 +63,9 @@ final class PeerSettings {
         check(
                 members.put(id, new Member(address, role.toRosterRole(), priority)) == null,
                 "node " + id + " is listed twice");
-        check(members.size() <= MAX_NODES, "more than " + MAX_NODES + " nodes");
+        check(
+                members.size() <= MAX_NODES,
+                "the list of peers has more than " + MAX_NODES + " nodes, which is the limit");
     }
 
     boolean isEmpty() {

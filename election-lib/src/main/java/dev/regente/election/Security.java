@@ -35,8 +35,8 @@ public sealed interface Security {
         /** Refuses a certificate that does not have exactly one of a key and a password. */
         public Certificates {
             if ((key == null) == (password == null)) {
-                throw new IllegalArgumentException("a certificate comes in PEM with the file of its key,"
-                        + " or as PKCS #12 with the file of its password");
+                throw new IllegalArgumentException("give either a PEM certificate and its key file,"
+                        + " or a PKCS #12 file and its password file");
             }
         }
     }

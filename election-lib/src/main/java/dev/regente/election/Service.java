@@ -22,12 +22,13 @@ public record Service(String address, Map<String, String> labels) {
     public Service {
         labels = Collections.unmodifiableMap(new TreeMap<>(labels));
         if (address.isBlank() || labels.containsKey(ADDRESS) || labels.containsKey("")) {
-            throw new IllegalArgumentException("a service has an address, and labels with names other than address");
+            throw new IllegalArgumentException(
+                    "the advertised address must not be blank, and no label may have an empty name or the name 'address'");
         }
         int length = text(address, labels).length();
         if (length > MAX_CHARACTERS) {
-            throw new IllegalArgumentException("the address of a service and its labels have at most " + MAX_CHARACTERS
-                    + " characters as a URL writes them, not " + length);
+            throw new IllegalArgumentException("the advertised address and its labels may have at most "
+                    + MAX_CHARACTERS + " characters when URL-encoded, not " + length);
         }
     }
 

@@ -86,7 +86,7 @@ class CallbacksTest {
         Callbacks callbacks = new Callbacks();
         callbacks.eligibleWhen(() -> null, S, S);
         assertThat(callbacks.check.question().call())
-                .isEqualTo(new Objection("its eligibility check answered null", true));
+                .isEqualTo(new Objection("its eligibility check returned null", true));
         callbacks.eligibleWhen(() -> Eligibility.notEligible("cold cache"), S, S);
         assertThat(callbacks.check.question().call()).isEqualTo(new Objection("cold cache", false));
         callbacks.eligibleWhen(Eligibility::eligible, S, S);

@@ -94,11 +94,11 @@ class ConfigRefusalsTest {
     private static Stream<Row> places() {
         return Stream.of(
                 row(
-                        "this node needs a data directory: data(...), or volatileData() for a node that forgets",
+                        "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test",
                         b -> Election.builder("orders").node(1).peers(PEERS)),
-                row("a node has a data directory or is volatile, not both", b -> b.data(Path.of("data"))),
+                row("a node has a data directory or is volatile, not both: remove one of the two settings", b -> b.data(Path.of("data"))),
                 row(
-                        "the data directory has no name: was a variable of the shell empty?",
+                        "the path of the data directory is empty: is a shell variable unset?",
                         b -> Election.builder("orders").node(1).peers(PEERS).data(Path.of(""))),
                 row("'nowhere' is not an address like 127.0.0.1:7101", b -> b.bind("nowhere")),
                 row(
@@ -112,7 +112,7 @@ class ConfigRefusalsTest {
                 row("node 7 is not among the peers [1, 2, 3]: list this node too", b -> b.node(7)),
                 row("node 1 is listed twice", b -> b.peers("1=127.0.0.1:9")),
                 row("node 2 is listed twice", b -> named("orders").peers("1=a:1,2=b:1,2=c:1")),
-                row("nodes 1 and 2 have one address, a:7101: each node needs its own", b -> named("orders")
+                row("nodes 1 and 2 have the same address, a:7101: each node needs its own", b -> named("orders")
                         .peers("1=a:7101,2=a:7101")),
                 row("the port of node 2 is 0: give the port on which that node listens", b -> named("orders")
                         .peers("1=a:7101,2=b:0")),
@@ -129,7 +129,7 @@ class ConfigRefusalsTest {
                 row(
                         "a cluster needs at least one voter",
                         b -> named("orders").peers("1=a:1").role(Role.WITNESS)),
-                row("more than 64 nodes", b -> {
+                row("the list of peers has more than 64 nodes, which is the limit", b -> {
                     ElectionBuilder many = named("orders");
                     for (int id = 1; id <= 65; id++) {
                         many.member(id, "a:" + id, Role.VOTER, 0);
@@ -156,15 +156,15 @@ class ConfigRefusalsTest {
     @Test
     void questionableConfigurationIsAllowedWithAdvice() {
         assertThat(advice("1=a:1,2=b:1,3=c:1")).isEmpty();
-        assertThat(advice("1=a:1")).containsExactly("1 voter survives no failure: list at least 3");
+        assertThat(advice("1=a:1")).containsExactly("the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
         assertThat(advice("1=a:1,2=b:1"))
-                .containsExactly("2 voters survive no failure, as 1 does: add a third, which may be a witness");
+                .containsExactly("a cluster of 2 voters stops when either of them fails: add a third, which may be a witness");
         assertThat(advice("1=a:1,2=b:1,3=c:1,4=d:1"))
-                .containsExactly("4 voters survive 1 failure, as 3 do: add one, or make one an observer");
+                .containsExactly("4 voters tolerate only 1 failure, the same as 3 voters: add a voter, or make one an observer");
         assertThat(advice("1=a:1,2=b:1,3=c:1/witness,4=d:1/observer")).isEmpty();
         assertThat(advice("1=a:1,2=a:2,3=a:3,4=a:4,5=a:5,6=a:6,7=a:7,8=a:8,9=a:9,10=a:10"))
                 .containsExactly(
-                        "10 voters survive 4 failures, as 9 do: add one, or make one an observer",
+                        "10 voters tolerate only 4 failures, the same as 9 voters: add a voter, or make one an observer",
                         "10 voters are more than the 9 that this library is tested with: make the others observers");
         assertThat(advice("1=127.0.0.1:7101,2=10.0.0.2:7101,3=localhost:7101"))
                 .containsExactly(

@@ -107,7 +107,7 @@ class ElectionBuilderTest {
                 "1=127.0.0.1|'127.0.0.1' is not an address like 127.0.0.1:7101",
                 "1=127.0.0.1:99999|the port is a number from 1 to 65535",
                 "1=a:1,1=b:2|node 1 is listed twice",
-                "1=::1:7101|an IPv6 address stands in brackets, as in [::1]:7101",
+                "1=::1:7101|put an IPv6 address in brackets, as in [::1]:7101",
                 "1=http://10.0.0.1:7101|'http://10.0.0.1:7101' is not an address like 127.0.0.1:7101: leave out",
                 "1=a:1/king|'king' is not a role: voter, witness or observer",
                 "1=a:1/priority=high|'high' in '1=a:1/priority=high' is not a priority",
@@ -122,7 +122,7 @@ class ElectionBuilderTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "1=a:7101,2=a:7101|nodes 1 and 2 have one address, a:7101: each node needs its own",
+                "1=a:7101,2=a:7101|nodes 1 and 2 have the same address, a:7101: each node needs its own",
                 "1=a:7101,2=b:0|the port of node 2 is 0",
             })
     void unusableAddressesAreRejected(String peers, String message) {
@@ -139,7 +139,7 @@ class ElectionBuilderTest {
                 Election.builder("orders").node(1).peers(PEERS).data(Path.of(""));
         assertThatThrownBy(builder::build)
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("the data directory has no name");
+                .hasMessageContaining("the path of the data directory is empty");
     }
 
     @Test

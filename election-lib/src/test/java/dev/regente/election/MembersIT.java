@@ -200,7 +200,7 @@ class MembersIT {
         Members members = running.get(1).members();
         assertThatThrownBy(() -> members.add(2, address(4), steps::add)).hasMessageContaining("a new number");
         assertThatThrownBy(() -> members.add(9, address(2), steps::add)).hasMessageContaining("n2 is at");
-        assertThatThrownBy(() -> members.move(9, address(4), steps::add)).hasMessageContaining("is no member");
+        assertThatThrownBy(() -> members.move(9, address(4), steps::add)).hasMessageContaining("is not a member");
         assertThatThrownBy(() -> members.move(3, address(2), steps::add)).hasMessageContaining("n2 is at");
         assertThatThrownBy(() -> members.add(9, "127.0.0.1:0", steps::add)).hasMessageContaining("port");
         Members strangers = Election.builder("members").peers(first).members();
@@ -320,7 +320,7 @@ class MembersIT {
                         .start());
         awaitLeader();
         Members wrong = Election.builder("mail").peers("1=" + address(1)).members();
-        assertThatThrownBy(wrong::list).hasMessageContaining("belongs to the cluster 'mail', and n1 to 'orders'");
+        assertThatThrownBy(wrong::list).hasMessageContaining("belongs to the cluster 'mail', but n1 belongs to 'orders'");
         assertThatThrownBy(() -> wrong.remove(1, steps::add)).hasMessageContaining("'orders'");
         Members right = Election.builder("orders").peers("1=" + address(1)).members();
         assertThat(voters(right)).containsExactly(1);

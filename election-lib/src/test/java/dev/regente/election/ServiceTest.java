@@ -17,7 +17,7 @@ class ServiceTest {
     @Test
     void invalidServiceIsRejected() {
         assertThatThrownBy(() -> new Service("x".repeat(900), Map.of())).hasMessageContaining("at most 900");
-        assertThatThrownBy(() -> new Service(" ", Map.of())).hasMessageContaining("has an address");
-        assertThatThrownBy(() -> new Service("x", Map.of("address", "y"))).hasMessageContaining("other than address");
+        assertThatThrownBy(() -> new Service(" ", Map.of())).hasMessageContaining("must not be blank");
+        assertThatThrownBy(() -> new Service("x", Map.of("address", "y"))).hasMessageContaining("the name 'address'");
     }
 }

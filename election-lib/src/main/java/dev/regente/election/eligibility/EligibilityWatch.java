@@ -143,7 +143,7 @@ public final class EligibilityWatch {
         publish(new Objection(
                 hasCallStarted
                         ? "its eligibility check has not answered within " + time
-                        : "its eligibility check got no thread within " + time + ": too many others do not return",
+                        : "its eligibility check got no thread within " + time + ": too many other checks are blocked",
                 true));
     }
 

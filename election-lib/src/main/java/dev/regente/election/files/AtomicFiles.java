@@ -122,7 +122,7 @@ public final class AtomicFiles {
         } catch (IOException e) {
             if (!WINDOWS) {
                 LOG.warn(
-                        "the file system of {} cannot make names of files durable ({}): after a power failure a new file may"
+                        "the file system of {} does not support fsync on directories ({}): after a power failure a new file may"
                                 + " be missing",
                         directory,
                         e.getMessage());

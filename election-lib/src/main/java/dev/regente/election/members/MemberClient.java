@@ -83,7 +83,7 @@ public final class MemberClient {
             } else if (answer instanceof Outside outside) {
                 outside.addresses().forEach(addresses::putIfAbsent);
                 nodes.addAll(outside.addresses().keySet());
-                problems.append("; " + place + ": it is no member");
+                problems.append("; " + place + ": it is not a member");
             } else {
                 problems.append("; " + place + ": " + reason(answer));
             }
@@ -125,8 +125,8 @@ public final class MemberClient {
             if (request instanceof MemberRequest.Add add && !add.force() && cannotJoin(add)) {
                 return new Refused(
                         add.id() + " runs as a cluster of its own, or its disk is stale, so it would never vote:"
-                                + " stop it, put its data directory aside, and start it with the members and with itself as"
-                                + " /observer in its peers. If it is a voter already, replace it");
+                                + " stop it, move its data directory away, and start it with --peers listing the members, and"
+                                + " itself as /observer. If it is a voter already, run 'regente node replace' there");
             }
             MemberAnswer answer = lastLeader == null ? withoutLeader(found) : askLeader(lastLeader, request);
             if (answer instanceof Done || answer instanceof Refused) {

@@ -122,7 +122,7 @@ final class MemberCodec {
     private static NodeId node(String word) {
         String number = word.split("=", 2)[0];
         if (!number.matches("[1-9][0-9]{0,8}")) {
-            throw new IllegalArgumentException("'" + word + "' names no node");
+            throw new IllegalArgumentException("'" + word + "' is not a node number");
         }
         return NodeId.of(Integer.parseInt(number));
     }

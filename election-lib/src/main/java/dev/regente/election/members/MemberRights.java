@@ -32,8 +32,8 @@ public record MemberRights(Set<NodeId> named) {
             numbers.removeAll(removed);
         }
         if (numbers.isEmpty()) {
-            return Optional.of(
-                    asker.certified() + " was removed, and its certificate changes nothing any more: use another");
+            return Optional.of(asker.certified()
+                    + " was removed, so its certificate may not change the members any more: use another certificate");
         }
         if (!named.isEmpty() && numbers.stream().noneMatch(named::contains)) {
             return Optional.of("only the certificates of " + new TreeSet<>(named)

@@ -161,10 +161,10 @@ public final class MemberService {
     private MemberAnswer change(Change change) {
         List<NodeId> old = loop.cannotFollow();
         if (!old.isEmpty()) {
-            return new Refused(old + " run a version that cannot follow a change: upgrade them first");
+            return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
         if (kernel.configuration() == null) {
-            return request(host.members(), "all nodes write the present members");
+            return request(host.members(), "all nodes are storing the current list of members");
         }
         Set<NodeId> behind = kernel.awaitedForChange();
         if (!behind.isEmpty()) {
@@ -189,7 +189,7 @@ public final class MemberService {
         }
         if (!present.address().equals(add.address())) {
             return new Refused(id + " is a member at " + present.address()
-                    + ": a new machine gets a new number; for the same disk at another address there is move");
+                    + ": give a new machine a new number, or use 'move' if the same disk has a new address");
         }
         if (present.role() == add.role()) {
             return new Done();
@@ -235,7 +235,7 @@ public final class MemberService {
         List<Member> members = new ArrayList<>(host.members());
         members.remove(leaving);
         if (members.stream().noneMatch(each -> each.role() == Roster.Role.VOTER)) {
-            return new Refused(id + " is the only node that may lead");
+            return new Refused(id + " is the only node that may lead, so it cannot be removed");
         }
         Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : lostMajority(members, id);
         return obstacle.orElseGet(() -> id.equals(self) ? handOver() : request(members, id + " leaves"));
@@ -254,7 +254,7 @@ public final class MemberService {
         }
         Optional<MemberAnswer> inUse = addressInUse(move.address());
         if (inUse.isPresent() || present == null) {
-            return inUse.orElse(new Refused(move.id() + " is no member: add it"));
+            return inUse.orElse(new Refused(move.id() + " is not a member: add it"));
         }
         Member moved = new Member(move.id(), present.role(), present.priority(), move.address(), present.identity());
         return request(with(moved), "the others learn the address of " + move.id());
@@ -264,7 +264,7 @@ public final class MemberService {
         return host.members().stream()
                 .filter(each -> each.address().equals(address))
                 .findFirst()
-                .map(each -> new Refused(each.id() + " is at " + address));
+                .map(each -> new Refused(each.id() + " is at " + address + " already: choose another address"));
     }
 
     private List<Member> with(Member changed) {
@@ -299,7 +299,8 @@ public final class MemberService {
             return Optional.of(new Wait(who));
         }
         return Optional.of(new Refused(who + ": after this change only " + answering + " of the voters "
-                + roster.voters() + " would, and a leader needs " + roster.quorum() + ". Start or remove " + silent
+                + roster.voters() + " would answer, and a leader needs " + roster.quorum() + ". Start or remove "
+                + silent
                 + " first; --force makes the change all the same"));
     }
 

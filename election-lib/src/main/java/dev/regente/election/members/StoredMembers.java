@@ -34,14 +34,15 @@ public final class StoredMembers {
                 stored.stream().filter(each -> each.id().equals(self)).findFirst();
         List<String> warnings = new ArrayList<>();
         if (own.isPresent() && !own.get().address().equals(settings.address())) {
-            warnings.add("the other nodes look for it at " + own.get().address() + ", and its settings say "
+            warnings.add("the other nodes look for this node at " + own.get().address() + ", and its settings say "
                     + settings.address()
-                    + ": only nodes whose settings say the same find it there. To store the new address, give the command: move "
+                    + ": nodes without the new address in their settings cannot connect. To store the new address, run the command: move "
                     + place);
         }
         if (settings.votes() && !own.map(Member::votes).orElse(false)) {
-            warnings.add("its settings give it a vote, but the stored members override them, and give it none. For a"
-                    + " vote, give the command: add " + place);
+            warnings.add(
+                    "this node is configured as a voter, but the stored list of members gives it no vote. To make it a"
+                            + " voter, run the command: add " + place);
         }
         return warnings;
     }

@@ -115,7 +115,7 @@ final class RollingFile {
             failing = false;
         } catch (IOException e) {
             if (!failing) {
-                LOG.warn("nothing is written to {} until that works again: {}", file, e.toString());
+                LOG.warn("cannot write to {}, so lines are dropped until a write succeeds: {}", file, e.toString());
             }
             failing = true;
             close();

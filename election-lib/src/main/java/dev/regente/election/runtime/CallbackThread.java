@@ -151,7 +151,8 @@ public final class CallbackThread {
                         .anyMatch(frame -> frame.getMethodName().equals("exit")
                                 && frame.getClassName().equals(Runtime.class.getName()));
         if (!exits && !Waits.await(done, Waits.LIMIT_MILLIS)) {
-            LOG.error("{} no longer waits for its callbacks: {}", self, describe(), whereStuck());
+            LOG.error(
+                    "{} stopped waiting for the application's callbacks to finish: {}", self, describe(), whereStuck());
         }
     }
 
@@ -174,11 +175,12 @@ public final class CallbackThread {
     }
 
     String describe() {
-        return running + " has not returned for " + stuckMillis() + " ms; " + queued.get() + " more wait behind it";
+        return running + " has not returned for " + stuckMillis() + " ms; " + queued.get()
+                + " more callbacks are queued behind it";
     }
 
     Exception whereStuck() {
-        Exception where = new Exception("the callback thread is here");
+        Exception where = new Exception("stack trace of the stuck callback");
         where.setStackTrace(stackTrace());
         return where;
     }
@@ -249,7 +251,8 @@ public final class CallbackThread {
         Throwable failure = unlogged;
         unlogged = null;
         try {
-            SupervisedThread.log(() -> LOG.error("{}: {} of the application failed", self, unloggedName, failure));
+            SupervisedThread.log(() ->
+                    LOG.error("{}: the application's callback {} threw an exception", self, unloggedName, failure));
         } catch (OutOfMemoryError e) {
             // tried again before the next callback, or after a moment
             unlogged = failure;

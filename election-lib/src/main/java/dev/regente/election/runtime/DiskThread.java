@@ -138,7 +138,7 @@ final class DiskThread {
 
     private void failed(Throwable e) {
         if (e instanceof InterruptedException) {
-            LOG.warn("the disk thread was interrupted, and goes on");
+            LOG.warn("the disk thread was interrupted; it ignores the interrupt. Do not interrupt Regente's threads");
             return;
         }
         loop.report(e);
@@ -196,7 +196,7 @@ final class DiskThread {
             LOG.error("{}", e.getMessage());
             return e.getMessage();
         } catch (RuntimeException e) {
-            LOG.error("a store failed in a way that it should not", e);
+            LOG.error("writing to the data directory failed with an unexpected exception", e);
             return e.toString();
         }
     }

@@ -58,9 +58,9 @@ final class DiskWatch {
             problem = found;
             onChange.accept(found);
             if (found.isEmpty()) {
-                LOG.info("{}: its disk answers again", logName);
+                LOG.info("{}: writes to the data directory succeed again", logName);
             } else {
-                LOG.error("{} gives no vote and acknowledges no write: {}", logName, found);
+                LOG.error("{} cannot vote or acknowledge writes: {}", logName, found);
             }
         }
     }

@@ -167,7 +167,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (!warnedOfMalformed) {
             warnedOfMalformed = true;
             LOG.warn(
-                    "{}: dropped a message of {} on channel {}: {} (further ones are dropped without a word)",
+                    "{}: dropped a malformed message from {} on channel {}: {}. Further malformed messages are not logged",
                     node.self,
                     from,
                     name(),
@@ -246,7 +246,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         long askedNanos = now();
         boolean keepsUp = node.disk.write(target, record, failure -> writeFinished(ticket, askedNanos, failure));
         if (!keepsUp) {
-            node.fail("the disk does not keep up");
+            node.fail("the disk is too slow, and more than a million writes are queued");
         }
         return ticket;
     }

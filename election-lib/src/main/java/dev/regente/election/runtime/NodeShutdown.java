@@ -118,7 +118,7 @@ final class NodeShutdown {
             if (!node.store.awaitStop(STORE_MILLIS)) {
                 node.store.abandon();
                 LOG.warn(
-                        "{}: the lease store did not answer in time, so that others may wait for the end of the lease",
+                        "{}: the lease store did not answer during the shutdown. The next leader may have to wait until the lease expires",
                         logName);
             }
         } catch (InterruptedException e) {
@@ -136,8 +136,8 @@ final class NodeShutdown {
                 if (!hasWarnedOfDisk) {
                     hasWarnedOfDisk = true;
                     LOG.warn(
-                            "{}: the disk did not come to rest within {} ms: the data directory stays locked until it"
-                                    + " does, or this process ends",
+                            "{}: a disk write has not finished within {} ms. The data directory stays locked until the write"
+                                    + " finishes or this process exits",
                             logName,
                             Waits.LIMIT_MILLIS);
                 }

@@ -103,8 +103,8 @@ final class NodeWatch implements LeaderLog.View {
         long gap = clocks.gapNanos();
         if (gap > 0) {
             LOG.warn(
-                    "{}: the wall clock is {} ms further on than the time by which leases are counted: {}. A leadership of"
-                            + " this node ends",
+                    "{}: the wall clock jumped ahead by {} ms: {}. If this node is the leader, it steps down,"
+                            + " because its lease may have expired",
                     logName,
                     gap / 1_000_000,
                     clocks.cause());

@@ -61,7 +61,8 @@ final class SharedChannel implements Mesh.Receiver {
     void open(NamedElectionHost host) {
         int number = usedNumbers.nextClearBit(0);
         if (elections.containsKey(host.name()) || number >= BundleWriter.MAX_ELECTIONS) {
-            throw new IllegalStateException("election " + host.name() + " is open already, or one too many");
+            throw new IllegalStateException(
+                    "election " + host.name() + " is open already, or this node has too many open elections");
         }
         usedNumbers.set(number);
         host.setNumber(number);
@@ -165,7 +166,7 @@ final class SharedChannel implements Mesh.Receiver {
             for (byte[] bundle : connection.out.take()) {
                 if (connection.up && !node.mesh.send(connection.peer, channel, bundle)) {
                     // later bundles refer to this one, which was dropped, so the peer could not decode them
-                    node.mesh.disconnect(connection.peer, "it takes no more messages");
+                    node.mesh.disconnect(connection.peer, "its send queue is full");
                 }
             }
         }

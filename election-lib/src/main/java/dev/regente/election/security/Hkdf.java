@@ -36,7 +36,7 @@ final class Hkdf {
             }
             return mac.doFinal();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("this Java runtime lacks the standard algorithm " + ALGORITHM, e);
         }
     }
 }

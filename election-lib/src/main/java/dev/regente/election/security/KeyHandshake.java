@@ -114,12 +114,12 @@ public final class KeyHandshake {
             phase = Phase.DONE;
             return null;
         }
-        throw new MalformedMessage("a part of the handshake out of turn");
+        throw new MalformedMessage("an unexpected handshake message");
     }
 
     private byte[] accept(byte[] payload, ByteReader in) throws MalformedMessage, HandshakeRefused {
         if (in.upTo(Integer.MAX_VALUE) != VERSION) {
-            throw new HandshakeRefused("it proves its key in a way that " + self + " does not know");
+            throw new HandshakeRefused("it uses a version of the key handshake that " + self + " does not support");
         }
         String theirCluster = in.text(MAX_CLUSTER);
         NodeId from = in.node();
@@ -135,14 +135,15 @@ public final class KeyHandshake {
         }
         peer = from;
         if (!theirCluster.equals(cluster)) {
-            throw new HandshakeRefused(
-                    "it belongs to the cluster '" + theirCluster + "', and " + self + " to '" + cluster + "'");
+            throw new HandshakeRefused("the other side belongs to the cluster '" + theirCluster + "', but " + self
+                    + " belongs to '" + cluster + "'");
         }
         if (!to.equals(self)) {
-            throw new HandshakeRefused("it wants " + to + " and reached " + self + ": check the peers of " + from);
+            throw new HandshakeRefused(
+                    from + " tried to connect to " + to + ", but reached " + self + ": check the peers of " + from);
         }
         if (from.equals(self)) {
-            throw new HandshakeRefused("it has the id of this node, " + self);
+            throw new HandshakeRefused("both nodes have the id " + self + ": give each node its own");
         }
         for (String id : offered) {
             key = key == null ? keys.find(id) : key;
@@ -184,7 +185,7 @@ public final class KeyHandshake {
 
     private void check(byte[] proof) throws HandshakeRefused {
         if (!MessageDigest.isEqual(proof, expectedProof)) {
-            throw new HandshakeRefused("its key " + key.id() + " is not the key " + key.id() + " of " + self
+            throw new HandshakeRefused("its key " + key.id() + " differs from the key " + key.id() + " of " + self
                     + ": copy one key file to all nodes");
         }
     }
@@ -205,7 +206,7 @@ public final class KeyHandshake {
             incoming = dials ? ofAcceptor : ofDialler;
             return derived;
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
+            throw new IllegalStateException("this Java runtime lacks the standard algorithm SHA-256", e);
         }
     }
 

@@ -105,8 +105,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
         byte[] bytes = SecretFile.read("the certificate", certificate);
         if (!Pem.isPem(bytes)) {
             throw new CredentialException(
-                    certificate
-                            + " is not PEM; if it is PKCS #12, which holds the key too, give its password's file in place of a key");
+                    certificate + " is not PEM; if it is PKCS #12, give its password file instead of a key file");
         }
         List<X509Certificate> chain = Pem.certificates(bytes, certificate.toString());
         byte[] secret = SecretFile.readPrivate("the private key", keyFile);
@@ -165,7 +164,7 @@ public record OwnCertificate(String name, PrivateKey key, List<X509Certificate> 
             belongs = signature.verify(signed);
         } catch (GeneralSecurityException e) {
             throw new CredentialException(
-                    "keys of the kind " + algorithm + " cannot be used: make one of EC or RSA", e);
+                    "keys of the kind " + algorithm + " cannot be used: create an EC or RSA key", e);
         }
         if (!belongs) {
             throw new CredentialException("the private key does not belong to the certificate in " + name);

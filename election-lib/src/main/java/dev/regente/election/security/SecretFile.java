@@ -45,7 +45,7 @@ public final class SecretFile {
             }
             return bytes;
         } catch (NoSuchFileException e) {
-            throw new CredentialException(what + " " + file + " is not there", e);
+            throw new CredentialException(what + " " + file + " does not exist", e);
         } catch (AccessDeniedException e) {
             throw new CredentialException(
                     what + " " + file + " cannot be read by " + System.getProperty("user.name") + ": permission denied",

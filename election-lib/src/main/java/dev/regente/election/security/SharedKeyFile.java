@@ -49,7 +49,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
             if (!content.isEmpty() && !content.startsWith("#")) {
                 SharedKeys.Key key = parse(content, number);
                 if (keys.stream().anyMatch(known -> known.id().equals(key.id()))) {
-                    throw invalid(number, "the name " + key.id() + " is there twice");
+                    throw invalid(number, "the name " + key.id() + " appears twice");
                 }
                 keys.add(key);
             }
@@ -59,7 +59,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         }
         if (keys.size() > SharedKeys.MAX_KEYS) {
             throw new CredentialException(
-                    WHAT + " " + file + " holds " + keys.size() + " keys, and the most is " + SharedKeys.MAX_KEYS);
+                    WHAT + " " + file + " holds " + keys.size() + " keys, but the limit is " + SharedKeys.MAX_KEYS);
         }
         return new SharedKeys(keys);
     }
@@ -79,7 +79,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         if (secret.length < SharedKeys.MIN_BYTES || secret.length > SharedKeys.MAX_BYTES) {
             throw invalid(
                     number,
-                    "a key has " + SharedKeys.MIN_BYTES + " to " + SharedKeys.MAX_BYTES + " bytes, and this one "
+                    "a key has " + SharedKeys.MIN_BYTES + " to " + SharedKeys.MAX_BYTES + " bytes, but this one has "
                             + secret.length);
         }
         if (!SharedKeys.looksRandom(secret)) {
@@ -100,7 +100,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
      */
     public String create() throws CredentialException {
         if (Files.exists(file)) {
-            throw new CredentialException(file + " is there already: add a key to it with --add, or give another name");
+            throw new CredentialException(file + " already exists: add a key to it with --add, or give another name");
         }
         String id = "k" + randomHex(ID_BYTES);
         write(id + " " + randomHex(SharedKeys.MIN_BYTES) + "\n", false);
@@ -116,7 +116,7 @@ public record SharedKeyFile(Path file) implements CredentialSource {
         SharedKeys present = load();
         if (present.ids().size() == SharedKeys.MAX_KEYS) {
             throw new CredentialException(WHAT + " " + file + " holds " + SharedKeys.MAX_KEYS
-                    + " keys, which is the most: delete the line of an old one first");
+                    + " keys, which is the limit: delete the line of an old one first");
         }
         String old = new String(SecretFile.readPrivate(WHAT, file), StandardCharsets.UTF_8);
         String id = "k" + randomHex(ID_BYTES);
@@ -138,9 +138,9 @@ public record SharedKeyFile(Path file) implements CredentialSource {
             }
             draft = null;
         } catch (FileAlreadyExistsException e) {
-            throw new CredentialException(file + " is there already", e);
+            throw new CredentialException(file + " already exists", e);
         } catch (NoSuchFileException e) {
-            throw new CredentialException("the directory " + directory + " is not there", e);
+            throw new CredentialException("the directory " + directory + " does not exist", e);
         } catch (IOException e) {
             throw new CredentialException(WHAT + " " + file + " cannot be written: " + e.getMessage(), e);
         } finally {
@@ -154,7 +154,8 @@ public record SharedKeyFile(Path file) implements CredentialSource {
                 Files.deleteIfExists(draft);
             }
         } catch (IOException e) {
-            throw new CredentialException("a draft with a key is left at " + draft + ": delete it", e);
+            throw new CredentialException(
+                    "a temporary file that contains a key is left at " + draft + ": delete it", e);
         }
     }
 

@@ -98,7 +98,7 @@ public final class TlsIdentity implements Credentials {
         try {
             Set<NodeId> nodes = NodeName.nodesIn(peerChain(engine)[0], cluster);
             if (nodes.isEmpty()) {
-                throw new HandshakeRefused("its certificate is of no node of the cluster '" + cluster
+                throw new HandshakeRefused("its certificate names no node of the cluster '" + cluster
                         + "': it needs a subject alternative name like URI:" + NodeName.of(cluster, NodeId.of(1)));
             }
             return nodes;

@@ -150,7 +150,7 @@ public final class DataDirectory implements AutoCloseable {
             for (Path store : stores) {
                 throw new StorageException("the data directory " + directory + " holds " + store.getFileName()
                         + " but its file '" + DirectoryMeta.FILE
-                        + "' is missing: bring it back, or move the directory away and replace the node");
+                        + "' is missing: restore that file, or move the directory away and run 'regente node replace'");
             }
         } catch (IOException e) {
             throw new StorageException("cannot read the data directory " + directory, e);
@@ -238,8 +238,9 @@ public final class DataDirectory implements AutoCloseable {
                     "the store '" + name + "' in " + directory + " is a " + registeredKind + ", not a " + kind);
         }
         if (!Files.exists(file)) {
-            throw new StorageException(file + " is missing although this node has used it: without it the node cannot"
-                    + " know how it voted. Bring it back, or move the directory away and replace the node");
+            throw new StorageException(
+                    file + " is missing although this node has used it: without it the node cannot"
+                            + " know how it voted. Restore the file, or move the directory away and run 'regente node replace'");
         }
         return true;
     }

@@ -73,7 +73,7 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
         List<String> lines = text.substring(0, tail).lines().toList();
         if (lines.size() < 4 || !lines.get(0).equals(FORMAT)) {
             throw new StorageException(file + " was written by another version of this program: '"
-                    + (lines.isEmpty() ? "" : lines.get(0)) + "' where '" + FORMAT + "' belongs");
+                    + (lines.isEmpty() ? "" : lines.get(0)) + "' was found, but '" + FORMAT + "' was expected");
         }
         try {
             TreeMap<String, String> stores = new TreeMap<>();
@@ -100,7 +100,7 @@ record DirectoryMeta(String cluster, NodeId self, long identity, TreeMap<String,
 
     private static StorageException damaged(Path file) {
         return new StorageException(
-                file + " is damaged: bring it back from a copy (it changes only when a store is added),"
+                file + " is damaged: restore it from a copy (it changes only when a store is added),"
                         + " or move the directory away and replace the node");
     }
 

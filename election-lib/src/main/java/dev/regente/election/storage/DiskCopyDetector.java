@@ -77,8 +77,8 @@ final class DiskCopyDetector {
             long copy = new SecureRandom().nextLong() >>> 1 | 1;
             replace(files, copy);
             LOG.warn(
-                    "{} is a copy of the directory that this node used before ({}): it may be older than the last votes"
-                            + " of the node, so the node asks all other voters before it votes",
+                    "{} is a copy of the directory that this node used before ({}): it may lack the latest votes"
+                            + " of the node. The node will not vote until it has heard from all other voters, so make sure that they run",
                     directory,
                     files.size() > 1
                             ? "another one was written over it"

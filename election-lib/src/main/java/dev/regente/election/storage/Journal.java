@@ -68,7 +68,10 @@ public final class Journal extends StoreFile {
         end = scan.end();
         sequence = scan.sequence();
         if (scan.hasPartialWrite()) {
-            LOG.warn("{}: cutting off an unfinished write at offset {} that was never confirmed", file, end);
+            LOG.info(
+                    "{}: discarding an unfinished write at offset {}, left by a crash. No confirmed record is lost",
+                    file,
+                    end);
             channel.truncate(end);
         }
         // The previous process may have ended between a write and its fsync, or the fsync failed. The last batch may

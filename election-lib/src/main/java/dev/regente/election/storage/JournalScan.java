@@ -87,7 +87,7 @@ final class JournalScan {
             throw damaged(position, "a batch header is damaged");
         }
         if (header.sequence() != sequence + 1 || header.length() < 0) {
-            throw damaged(position, "batch " + header.sequence() + " where " + (sequence + 1) + " belongs");
+            throw damaged(position, "expected batch " + (sequence + 1) + ", but found batch " + header.sequence());
         }
         if (position + header.span() > size) {
             partialWrite = true;

@@ -76,12 +76,12 @@ public final class RecordStore extends StoreFile {
         Slot second = read(1);
         if (first == null && second == null) {
             throw new StorageException("both slots of " + file + " are damaged: this node cannot know how it voted."
-                    + " Do not bring back an older copy; move the directory away and replace the node");
+                    + " Do not restore an older copy; move the directory away and replace the node");
         }
         newestSlot = second == null || (first != null && first.sequence() > second.sequence()) ? 0 : 1;
         if (first == null || second == null) {
             LOG.warn(
-                    "{}: slot {} is unreadable, as after a crash in the middle of a write; going on with slot {}",
+                    "{}: slot {} is unreadable, as after a crash in the middle of a write; using slot {} instead. Check the disk if this node did not crash",
                     file,
                     1 - newestSlot,
                     newestSlot);
@@ -137,8 +137,8 @@ public final class RecordStore extends StoreFile {
         }
         byte[] payload = ValueCodec.encode(records.get(records.size() - 1));
         if (payload.length > BLOCK - HEADER) {
-            throw new StorageException("a record of " + payload.length + " bytes for " + file + ": the most is "
-                    + (BLOCK - HEADER) + "; keep large records in a journal");
+            throw new StorageException("a record of " + payload.length + " bytes for " + file
+                    + " is too large: the limit is " + (BLOCK - HEADER) + "; keep large records in a journal");
         }
         FileBytes.write(channel, position(1 - newestSlot), block(sequence + 1, payload));
         channel.force(false);

@@ -75,7 +75,8 @@ public final class RecordTable implements Store {
             }
         } catch (ClassCastException | IllegalArgumentException e) {
             throw new StorageException(
-                    "a shared record file holds what this version does not understand: " + e.getMessage());
+                    "the shared record file of the elections contains a record that this version cannot read: "
+                            + e.getMessage());
         }
     }
 
@@ -104,7 +105,7 @@ public final class RecordTable implements Store {
         }
         if (rows.size() >= MAX_ROWS && !rows.containsKey(name)) {
             throw new StorageException("a table of records has at most " + MAX_ROWS
-                    + " rows, and none is ever forgotten: no place for '" + name + "'");
+                    + " rows, and rows are never deleted: there is no room for '" + name + "'");
         }
         return new Row(name);
     }
@@ -123,8 +124,8 @@ public final class RecordTable implements Store {
             Value.Rec entry = (Value.Rec) each;
             int bytes = ((Value.Bytes) entry.get("record")).length();
             if (bytes > MAX_BYTES) {
-                throw new StorageException(
-                        "a record of " + bytes + " bytes for '" + entry.text("name") + "': the most is " + MAX_BYTES);
+                throw new StorageException("a record of " + bytes + " bytes for '" + entry.text("name")
+                        + "' is too large: the limit is " + MAX_BYTES);
             }
             last.put(entry.text("name"), entry);
         }

@@ -57,7 +57,8 @@ abstract class StoreFile implements Store {
     @Override
     public void append(List<Value> records) throws StorageException {
         if (failed) {
-            throw new StorageException("an earlier write to " + file + " failed: it takes no more until a restart");
+            throw new StorageException(
+                    "an earlier write to " + file + " failed: no further writes are accepted until the node restarts");
         }
         // set before and cleared after the write, so that any exception leaves the store failed
         failed = true;

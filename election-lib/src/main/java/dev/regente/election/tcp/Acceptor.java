@@ -57,7 +57,7 @@ final class Acceptor {
         InetAddress local = localAddress(mesh.config);
         if (local.isLoopbackAddress() && !name.isLoopback()) {
             LOG.warn(
-                    "{}: the name {} stands for {} on this machine, so that no other machine can connect: choose where to"
+                    "{}: the name {} resolves to {} on this machine, so no other machine can connect: choose where to"
                             + " listen with --bind (bind() in code), such as 0.0.0.0:{}",
                     mesh.config.self(),
                     name.host(),
@@ -184,14 +184,14 @@ final class Acceptor {
                 halfOpen.stream().filter(link -> caller.equals(link.caller())).toList();
         int peers = mesh.peers().size();
         if (ofCaller.size() >= EXTRA_HALF_OPEN_PER_ADDRESS + peers) {
-            closeOldest(ofCaller.get(0), "too many connections of " + caller.getHostAddress());
+            closeOldest(ofCaller.get(0), "too many connections from " + caller.getHostAddress());
         } else if (halfOpen.size() >= EXTRA_HALF_OPEN + peers) {
             closeOldest(halfOpen.get(0), "too many connections");
         }
     }
 
     private void closeOldest(Link link, String why) {
-        mesh.warnings.warn(Warnings.UNKNOWN_CALLERS, why + " that have not greeted: closing the oldest");
-        mesh.closeLink(link, "it had not greeted when others came");
+        mesh.warnings.warn(Warnings.UNKNOWN_CALLERS, why + " have not completed the handshake: closing the oldest");
+        mesh.closeLink(link, "it was too slow to complete the handshake");
     }
 }

@@ -46,11 +46,11 @@ public record Address(String host, int port) {
         }
         if (text.contains("://")) {
             throw new IllegalArgumentException(
-                    "'" + text + "' is not an address like 127.0.0.1:7101: leave out what stands before the host");
+                    "'" + text + "' is not an address like 127.0.0.1:7101: leave out the scheme, such as http://");
         }
         if (!bracketed && host.indexOf(':') >= 0) {
             throw new IllegalArgumentException("'" + text
-                    + "' is not an address like 127.0.0.1:7101: an IPv6 address stands in brackets, as in [::1]:7101");
+                    + "' is not an address like 127.0.0.1:7101: put an IPv6 address in brackets, as in [::1]:7101");
         }
         if (host.isEmpty() || host.chars().anyMatch(c -> c <= ' ')) {
             throw new IllegalArgumentException("'" + text + "' is not an address like 127.0.0.1:7101");

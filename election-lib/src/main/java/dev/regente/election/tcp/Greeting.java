@@ -78,13 +78,15 @@ final class Greeting {
             return otherCluster;
         }
         if (dialled != null && !hello.from().equals(dialled)) {
-            return "at the address of " + dialled + " is " + hello.from() + ": check the peers of " + self;
+            return "expected " + dialled + " at this address, but found " + hello.from() + ": check the peers of "
+                    + self;
         }
         if (!hello.to().equals(self)) {
-            return "it wants " + hello.to() + " and reached " + self + ": check the peers of " + hello.from();
+            return hello.from() + " tried to connect to " + hello.to() + ", but reached " + self
+                    + ": check the peers of " + hello.from();
         }
         if (hello.from().equals(self)) {
-            return "it has the id of this node, " + self;
+            return "both nodes have the id " + self + ": give each node its own";
         }
         if (peersChange) {
             return describeDifferences(hello.from(), hello.facts());
@@ -93,7 +95,7 @@ final class Greeting {
             return hello.from() + " is not among the configured nodes of " + self;
         }
         if (dialled == null && hello.from().compareTo(self) < 0) {
-            return "the node with the higher id dials, which is " + self;
+            return "the node with the higher id must open the connection, which is " + self;
         }
         return describeDifferences(hello.from(), hello.facts());
     }
@@ -103,8 +105,8 @@ final class Greeting {
     String refusalOfCluster(String cluster) {
         return cluster.equals(config.cluster())
                 ? null
-                : "it belongs to the cluster '" + cluster + "', and " + config.self() + " to '" + config.cluster()
-                        + "'";
+                : "the other side belongs to the cluster '" + cluster + "', but " + config.self() + " belongs to '"
+                        + config.cluster() + "'";
     }
 
     /** Lists the settings that differ, in a line of limited length; null if there are none. */

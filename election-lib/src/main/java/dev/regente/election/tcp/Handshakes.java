@@ -36,8 +36,8 @@ final class Handshakes {
         if (refusal == null
                 && link.authentication().provenNodes() != null
                 && !link.authentication().provenNodes().contains(hello.from())) {
-            refusal = "it has proven to be one of " + link.authentication().provenNodes() + " and calls itself "
-                    + hello.from();
+            refusal = "its key or certificate identifies it as "
+                    + link.authentication().provenNodes() + ", but it claims to be " + hello.from();
         }
         if (refusal == null && isRival) {
             turnAway(link, known, hello);

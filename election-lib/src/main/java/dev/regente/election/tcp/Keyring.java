@@ -67,7 +67,7 @@ final class Keyring {
         }
         if (source != null && !checking && ++ticks >= TICKS_BETWEEN_CHECKS) {
             ticks = 0;
-            checking = thread.execute(this::reloadIfChanged, e -> keepCurrent("they cannot be read again: " + e));
+            checking = thread.execute(this::reloadIfChanged, e -> keepCurrent("the files cannot be reloaded: " + e));
         }
     }
 
@@ -97,7 +97,7 @@ final class Keyring {
     private void keepCurrent(String why) {
         mesh.loop.execute(() -> {
             checking = false;
-            mesh.warnings.warn(mesh.config.self(), "goes on with the keys it has, because " + why);
+            mesh.warnings.warn(mesh.config.self(), "keeps using its current keys, because " + why);
         });
     }
 

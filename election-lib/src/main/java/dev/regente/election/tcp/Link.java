@@ -342,13 +342,13 @@ final class Link implements EventLoop.Selected {
                     return;
                 }
                 if (state != State.GREETING || dialled) {
-                    throw new MalformedMessage("a question out of turn");
+                    throw new MalformedMessage("an unexpected admin request");
                 }
                 mesh.handshakes.answer(this, reader.text(Control.MAX_REASON), reader.text(Control.MAX_ANSWER));
             }
             case Control.ANSWER -> {
                 if (mesh.listener.question() == null) {
-                    throw new MalformedMessage("an answer to no question");
+                    throw new MalformedMessage("an admin response although no request was sent");
                 }
                 mesh.listener.answered(reader.text(Control.MAX_ANSWER));
             }
@@ -375,8 +375,8 @@ final class Link implements EventLoop.Selected {
             mesh.handshakes.refuse(
                     this,
                     null,
-                    mesh.config.self() + " wants a proof of the shared key, and it gave none:"
-                            + " give one key file to all nodes");
+                    mesh.config.self() + " requires the shared key, but the other side has none:"
+                            + " give the same key file to all nodes");
         }
         return state != State.GREETING && state != State.UP;
     }

@@ -54,7 +54,7 @@ public final class LoopbackPorts {
             }
         }
         if (found.size() < count) {
-            throw new IOException("no " + count + " free ports between " + LOWEST + " and " + HIGHEST);
+            throw new IOException("cannot find " + count + " free ports between " + LOWEST + " and " + HIGHEST);
         }
         return found;
     }

@@ -206,7 +206,8 @@ public final class Mesh {
      */
     public void changePeers(Map<NodeId, Address> listed) {
         if (keyring.current() == null) {
-            throw new IllegalStateException("peers that change must prove who they are: a key is needed");
+            throw new IllegalStateException(
+                    "a key is needed, because peers that can change must authenticate themselves");
         }
         if (!closing) {
             peers.replace(listed);
@@ -277,7 +278,7 @@ public final class Mesh {
         if (payload.length >= Frames.MAX_FRAME) {
             warnings.warn(
                     to,
-                    "a message of " + payload.length + " bytes for " + to + " was dropped: the most is "
+                    "a message of " + payload.length + " bytes for " + to + " was dropped: the limit is "
                             + Frames.MAX_FRAME);
             return null;
         }

@@ -71,7 +71,8 @@ public record MeshConfig(
             throw new IllegalArgumentException("node " + self + " is a peer of itself");
         }
         if (channels.size() > Hello.MAX_CHANNELS) {
-            throw new IllegalArgumentException(channels.size() + " channels, and the most is " + Hello.MAX_CHANNELS);
+            throw new IllegalArgumentException(
+                    channels.size() + " channels were given, but the limit is " + Hello.MAX_CHANNELS);
         }
     }
 
@@ -109,10 +110,10 @@ public record MeshConfig(
         }
         if (!permits(resolved)) {
             String remedy = credentials.isPresent()
-                    ? "the key proves who speaks and hides nothing: use certificates (--tls-cert),"
+                    ? "a shared key authenticates the traffic, but does not encrypt it: use certificates (--tls-cert),"
                     : "the traffic is not encrypted: use loopback addresses, a key (--key) or certificates (--tls-cert),";
             throw new MeshException("node " + node.number() + " is at " + address + ", outside this machine, and "
-                    + remedy + " or ask for it by name with --insecure (insecure() in code)");
+                    + remedy + " or allow unencrypted traffic with --insecure (insecure() in code)");
         }
     }
 

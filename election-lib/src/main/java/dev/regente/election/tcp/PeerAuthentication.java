@@ -167,7 +167,7 @@ final class PeerAuthentication {
                 mesh.handshakes.refuse(
                         link,
                         link.peer(),
-                        "at the address of " + link.peer() + " is the certificate of " + provenNodes);
+                        "expected " + link.peer() + " at this address, but found the certificate of " + provenNodes);
                 return;
             }
         } catch (HandshakeRefused e) {
@@ -191,7 +191,8 @@ final class PeerAuthentication {
         link.setInterest(SelectionKey.OP_READ);
         if (TlsFailure.isNotTls(broken)) {
             // the other side does not use TLS, but may understand a refusal in plaintext
-            mesh.handshakes.refuse(link, null, self() + " speaks TLS, and it does not: give certificates to all nodes");
+            mesh.handshakes.refuse(
+                    link, null, self() + " uses TLS, but the other side does not: give certificates to all nodes");
             return;
         }
         // not closed at once: unread input would reset the connection, and the alert would be lost
@@ -209,11 +210,12 @@ final class PeerAuthentication {
             mesh.handshakes.refuse(
                     link,
                     null,
-                    "it wants a proof of a shared key, and " + self() + " has no key: give one key file to all nodes");
+                    "the other side requires a shared key, but " + self()
+                            + " has no key: give the same key file to all nodes");
             return;
         }
         if (handshake == null || link.state() != Link.State.PROVING) {
-            throw new MalformedMessage("a part of the handshake out of turn");
+            throw new MalformedMessage("an unexpected handshake message");
         }
         try {
             byte[] answer = handshake.handle(payload);

@@ -57,8 +57,8 @@ public final class ServerTls {
         /** Throws if a file is missing, or a key and a password are given. */
         public Source {
             if (certificate == null || (key == null) == (password == null)) {
-                throw new IllegalArgumentException("a certificate comes in PEM with the file of its key,"
-                        + " or as PKCS #12 with the file of its password");
+                throw new IllegalArgumentException("give either a PEM certificate and its key file,"
+                        + " or a PKCS #12 file and its password file");
             }
         }
 
@@ -151,7 +151,7 @@ public final class ServerTls {
             boolean isWrongName =
                     message.startsWith("No subject alternative") || message.startsWith("No name matching");
             if (cause instanceof CertificateException && isWrongName) {
-                return "it is not of " + host + ": it needs the subject alternative name "
+                return "it is not valid for " + host + ": it needs the subject alternative name "
                         + (host.matches("[0-9.]+|.*:.*") ? "IP:" : "DNS:") + host;
             }
         }
@@ -160,7 +160,7 @@ public final class ServerTls {
 
     private static String describeUntrusted(Path authority) {
         return authority == null
-                ? "Java does not trust its authority: give the file of that"
+                ? "Java does not trust its authority: give the certificate file of that authority"
                 : "its authority is not in " + authority;
     }
 

@@ -102,7 +102,7 @@ public final class BundleReader {
         }
         Round round = lastRounds.get(kind);
         if (round == null || round.version() != version) {
-            throw new MalformedMessage("repeats an unknown round");
+            throw new MalformedMessage("a reference to an unknown round of heartbeats");
         }
         return () -> {
             listener.roundBegan(kind, stamp);
@@ -121,7 +121,7 @@ public final class BundleReader {
     private int readNumber(ByteReader in) throws MalformedMessage {
         int number = in.upTo(BundleWriter.MAX_ELECTIONS - 1);
         if (!openElections.get(number)) {
-            throw new MalformedMessage("refers to an election that was not opened");
+            throw new MalformedMessage("a message for an election that was not opened");
         }
         return number;
     }

@@ -20,7 +20,7 @@ public final class ByteReader {
     /** Reads one byte, 0 to 255. */
     public int u8() throws MalformedMessage {
         if (position == bytes.length) {
-            throw new MalformedMessage("it ends too early");
+            throw new MalformedMessage("a truncated message");
         }
         return bytes[position++] & 0xFF;
     }
@@ -55,7 +55,7 @@ public final class ByteReader {
         long value = unsigned();
         if (value < 0 || value > most) {
             throw new MalformedMessage(
-                    "a number of " + Long.toUnsignedString(value) + " where at most " + most + " fits");
+                    "a number of " + Long.toUnsignedString(value) + " where at most " + most + " is allowed");
         }
         return (int) value;
     }
@@ -72,7 +72,7 @@ public final class ByteReader {
     /** Reads this many raw bytes. */
     public byte[] bytes(int count) throws MalformedMessage {
         if (count > bytes.length - position) {
-            throw new MalformedMessage("it ends too early");
+            throw new MalformedMessage("a truncated message");
         }
         position += count;
         return Arrays.copyOfRange(bytes, position - count, position);
@@ -115,7 +115,7 @@ public final class ByteReader {
     /** Throws if bytes are left. */
     public void expectEnd() throws MalformedMessage {
         if (position != bytes.length) {
-            throw new MalformedMessage((bytes.length - position) + " bytes after its end");
+            throw new MalformedMessage((bytes.length - position) + " extra bytes after the end of a message");
         }
     }
 }

@@ -256,7 +256,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static Body unmarked(ByteReader in) throws MalformedMessage {
         Body body = read(in);
         if (body instanceof Marked) {
-            throw new MalformedMessage("two configurations");
+            throw new MalformedMessage("a message with two membership versions");
         }
         return body;
     }
@@ -316,7 +316,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         }
         var leader = in.node();
         if (leader == null) {
-            throw new MalformedMessage("a release of nobody");
+            throw new MalformedMessage("a lease release that names no leader");
         }
         return new Release(leader, term(in));
     }
@@ -395,7 +395,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static int priority(ByteReader in) throws MalformedMessage {
         long priority = in.signed();
         if (priority != (int) priority) {
-            throw new MalformedMessage("a priority of " + priority);
+            throw new MalformedMessage("an out-of-range priority of " + priority);
         }
         return (int) priority;
     }
@@ -416,7 +416,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static NodeId node(ByteReader in) throws MalformedMessage {
         NodeId node = in.node();
         if (node == null) {
-            throw new MalformedMessage("nobody in a list of nodes");
+            throw new MalformedMessage("a list of nodes that contains the invalid number 0");
         }
         return node;
     }
@@ -428,7 +428,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
     private static long term(ByteReader in) throws MalformedMessage {
         long term = in.unsigned();
         if (term < 0 || term > ElectionMessage.MAX_TERM) {
-            throw new MalformedMessage("a term of " + Long.toUnsignedString(term));
+            throw new MalformedMessage("an out-of-range term of " + Long.toUnsignedString(term));
         }
         return term;
     }

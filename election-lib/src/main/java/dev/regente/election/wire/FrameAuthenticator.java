@@ -29,7 +29,7 @@ public final class FrameAuthenticator {
             mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(key, ALGORITHM));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java platform has " + ALGORITHM, e);
+            throw new IllegalStateException("this Java runtime lacks the standard algorithm " + ALGORITHM, e);
         }
     }
 
@@ -48,7 +48,7 @@ public final class FrameAuthenticator {
     public byte[] verify(int channel, byte[] signed) throws MalformedMessage {
         int length = signed.length - TAG_BYTES;
         if (length < 0) {
-            throw new MalformedMessage("a frame without a tag");
+            throw new MalformedMessage("a frame without an authentication tag");
         }
         byte[] tag = tag(channel, signed, length);
         if (!MessageDigest.isEqual(tag, Arrays.copyOfRange(signed, length, signed.length))) {

@@ -59,7 +59,7 @@ public record Hello(
     /** Decodes a greeting. One of another protocol version has only its version. */
     public static Hello decode(ByteReader in) throws MalformedMessage {
         if (in.fixed64() != MAGIC) {
-            throw new MalformedMessage("no greeting of this program");
+            throw new MalformedMessage("data that is not a Regente greeting");
         }
         int version = in.upTo(Integer.MAX_VALUE);
         if (version != Frames.PROTOCOL_VERSION) {

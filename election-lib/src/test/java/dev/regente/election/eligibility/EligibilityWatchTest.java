@@ -105,7 +105,7 @@ class EligibilityWatchTest {
         assertThat(answers)
                 .last()
                 .isEqualTo(new Objection(
-                        "its eligibility check got no thread within 5000 ms: too many others do not return", true));
+                        "its eligibility check got no thread within 5000 ms: too many other checks are blocked", true));
     }
 
     @Test

@@ -66,8 +66,8 @@ class MemberCodecTest {
     @CsvSource({
         "'', does not know",
         "promote 4, does not know the request promote",
-        "remove, names no node",
-        "remove 99999999999, names no node",
+        "remove, is not a node number",
+        "remove 99999999999, is not a node number",
         "add 4, has no address",
         "add 4=h:0, port",
         "add 4=h:1 king, not a role"

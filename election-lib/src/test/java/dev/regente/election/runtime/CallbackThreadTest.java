@@ -32,7 +32,7 @@ class CallbackThreadTest {
         callbacks.add("listener", () -> {});
         callbacks.stop();
         begun.await();
-        assertThat(callbacks.describe()).matches("onRevoked has not returned for \\d+ ms; 1 more wait behind it");
+        assertThat(callbacks.describe()).matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
         assertThat(callbacks.whereStuck().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));
         free.countDown();

@@ -98,7 +98,7 @@ class SharedKeyIT {
         Files.writeString(forged, goodId + text.substring(text.indexOf(' ')));
         try (ToyNode n1 = node(1, keyFile).start();
                 ToyNode n2 = node(2, forged).start()) {
-            assertRefused(n2, 1, "its key " + goodId + " is not the key " + goodId + " of n2");
+            assertRefused(n2, 1, "its key " + goodId + " differs from the key " + goodId + " of n2");
             assertThat(n1.seen).doesNotContain("up n2");
         }
     }
@@ -108,8 +108,8 @@ class SharedKeyIT {
         try (ToyNode n1 = node(1, keyFile).start();
                 ToyNode n2 = node(2, null).start();
                 ToyNode n3 = node(3, keyFile).start()) {
-            assertRefused(n2, 1, "n1 wants a proof of the shared key, and it gave none");
-            assertRefused(n3, 2, "it wants a proof of a shared key, and n2 has no key");
+            assertRefused(n2, 1, "n1 requires the shared key, but the other side has none");
+            assertRefused(n3, 2, "the other side requires a shared key, but n2 has no key");
             n3.awaitEvent("up n1");
             assertThat(n1.stopReason.get()).isNull();
         }
@@ -237,7 +237,7 @@ class SharedKeyIT {
         assertThatThrownBy(() -> node(1, directory.resolve("none")).start())
                 .isInstanceOf(MeshException.class)
                 .hasMessageContaining("the key file")
-                .hasMessageContaining("is not there");
+                .hasMessageContaining("does not exist");
     }
 
     @Test
@@ -247,6 +247,6 @@ class SharedKeyIT {
         far.addresses.put(NodeId.of(3), new Address("192.0.2.1", 7101));
         assertThatThrownBy(far::start)
                 .isInstanceOf(MeshException.class)
-                .hasMessageContaining("the key proves who speaks and hides nothing: use certificates");
+                .hasMessageContaining("a shared key authenticates the traffic, but does not encrypt it: use certificates");
     }
 }

@@ -156,8 +156,8 @@ class TlsIT {
         try (ToyNode n1 = node(1, credentialsOf(1)).start();
                 liar) {
             liar.start();
-            assertRefused(liar, 1, "it has proven to be one of [n3] and calls itself n2");
-            assertRefused(n1, 2, "it has proven to be one of [n3] and calls itself n2");
+            assertRefused(liar, 1, "its key or certificate identifies it as [n3], but it claims to be n2");
+            assertRefused(n1, 2, "its key or certificate identifies it as [n3], but it claims to be n2");
         }
     }
 
@@ -167,7 +167,7 @@ class TlsIT {
         try (impostor;
                 ToyNode n3 = node(3, credentialsOf(3)).start()) {
             impostor.start();
-            assertRefused(n3, 1, "at the address of n1 is the certificate of [n2]");
+            assertRefused(n3, 1, "expected n1 at this address, but found the certificate of [n2]");
         }
     }
 
@@ -201,7 +201,7 @@ class TlsIT {
         try (ToyNode n1 = node(1, credentialsOf(1)).start();
                 ToyNode n2 = node(2, null).start();
                 ToyNode n3 = node(3, credentialsOf(3)).start()) {
-            assertRefused(n2, 1, "n1 speaks TLS, and it does not");
+            assertRefused(n2, 1, "n1 uses TLS, but the other side does not");
             assertRefused(n3, 2, "TLS");
             n3.awaitEvent("up n1");
             n1.awaitEvent("up n3");
@@ -210,7 +210,7 @@ class TlsIT {
         new SharedKeyFile(key).create();
         try (ToyNode n1 = node(1, credentialsOf(1)).start();
                 ToyNode n2 = node(2, new SharedKeyFile(key)).start()) {
-            assertRefused(n2, 1, "n1 speaks TLS, and it does not");
+            assertRefused(n2, 1, "n1 uses TLS, but the other side does not");
             assertThat(n1.stopReason.get()).isNull();
         }
     }

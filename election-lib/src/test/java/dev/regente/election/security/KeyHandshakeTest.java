@@ -100,7 +100,7 @@ class KeyHandshakeTest {
         byte[] accept = acceptor(other).handle(dialler.open());
         assertThatThrownBy(() -> dialler.handle(accept))
                 .isInstanceOf(HandshakeRefused.class)
-                .hasMessageContaining("its key a is not the key a of n2");
+                .hasMessageContaining("its key a differs from the key a of n2");
         assertThatThrownBy(dialler::outgoing).isInstanceOf(IllegalStateException.class);
     }
 
@@ -166,14 +166,14 @@ class KeyHandshakeTest {
         SharedKeys keys = keys("a");
         assertThatThrownBy(() -> KeyHandshake.acceptor("others", N1, keys, nonce())
                         .handle(dialler(keys).open()))
-                .hasMessageContaining("it belongs to the cluster 'toys', and n1 to 'others'");
+                .hasMessageContaining("the other side belongs to the cluster 'toys', but n1 belongs to 'others'");
         assertThatThrownBy(() -> KeyHandshake.acceptor("toys", N3, keys, nonce())
                         .handle(dialler(keys).open()))
-                .hasMessageContaining("it wants n1 and reached n3");
+                .hasMessageContaining("tried to connect to n1, but reached n3");
         assertThatThrownBy(() -> KeyHandshake.acceptor("toys", N2, keys, nonce())
                         .handle(KeyHandshake.dialler("toys", N2, N2, keys, nonce())
                                 .open()))
-                .hasMessageContaining("it has the id of this node");
+                .hasMessageContaining("both nodes have the id");
     }
 
     @Test

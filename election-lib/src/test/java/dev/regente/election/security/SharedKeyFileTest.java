@@ -47,7 +47,7 @@ class SharedKeyFileTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file.file())))
                     .isEqualTo("rw-------");
         }
-        assertThatThrownBy(file::create).hasMessageContaining("is there already");
+        assertThatThrownBy(file::create).hasMessageContaining("already exists");
         assertThat(directory.toFile().list()).containsExactly("key");
     }
 
@@ -71,7 +71,7 @@ class SharedKeyFileTest {
                 "'a b c' | line 1: a line is a name",
                 "'a' | line 1: a line is a name",
                 "'a/b " + VALID_KEY + "' | line 1: a line is a name",
-                "'a 0001' | line 1: a key has 32 to 256 bytes, and this one 2",
+                "'a 0001' | line 1: a key has 32 to 256 bytes, but this one has 2",
                 "'a xyz' | line 1: the key is not written in hexadecimal digits",
                 "'a 000' | line 1: the key is not written in hexadecimal digits",
                 "'a 0000000000000000000000000000000000000000000000000000000000000000' | line 1: the key is not random",
@@ -90,14 +90,14 @@ class SharedKeyFileTest {
     @Test
     void duplicateNameIsRejected() throws Exception {
         write("a " + VALID_KEY + "\na " + VALID_KEY + "\n");
-        assertThatThrownBy(file::load).hasMessageContaining("line 2: the name a is there twice");
+        assertThatThrownBy(file::load).hasMessageContaining("line 2: the name a appears twice");
     }
 
     @Test
     void missingFileIsReported() {
-        assertThatThrownBy(file::load).hasMessageContaining("is not there");
+        assertThatThrownBy(file::load).hasMessageContaining("does not exist");
         SharedKeyFile nowhere = new SharedKeyFile(directory.resolve("no/key"));
-        assertThatThrownBy(nowhere::create).hasMessageContaining("is not there");
+        assertThatThrownBy(nowhere::create).hasMessageContaining("does not exist");
     }
 
     @Test

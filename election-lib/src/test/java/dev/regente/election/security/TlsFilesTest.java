@@ -147,7 +147,7 @@ class TlsFilesTest {
                 .hasMessageContaining("holds no private key");
         assertThatThrownBy(
                         () -> new TlsFiles(directory.resolve("none"), key(), null, valid.authority()).load("toys", N1))
-                .hasMessageContaining("is not there");
+                .hasMessageContaining("does not exist");
     }
 
     @Test

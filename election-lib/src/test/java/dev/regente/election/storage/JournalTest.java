@@ -182,6 +182,6 @@ class JournalTest {
                 .hasMessageContaining("cannot write " + file);
         assertThatThrownBy(() -> journal.append(List.of(entry(1, 1))))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("takes no more until a restart");
+                .hasMessageContaining("no further writes are accepted until the node restarts");
     }
 }

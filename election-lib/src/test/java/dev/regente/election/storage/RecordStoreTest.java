@@ -124,7 +124,7 @@ class RecordStoreTest {
                 .hasMessageContaining("cannot write " + file);
         assertThatThrownBy(() -> store.append(List.of(record(2))))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("takes no more until a restart");
+                .hasMessageContaining("no further writes are accepted until the node restarts");
     }
 
     @Test
@@ -132,7 +132,7 @@ class RecordStoreTest {
         try (RecordStore store = RecordStore.open(file)) {
             assertThatThrownBy(() -> store.append(List.of(Value.of(new byte[5000]))))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("the most is 4076");
+                    .hasMessageContaining("the limit is 4076");
         }
         assertThat(readBack()).isEmpty();
     }

@@ -178,7 +178,7 @@ class RecordTableTest {
                 .hasMessageContaining("cannot write " + file);
         assertThatThrownBy(() -> table.append(List.of(entry("b", 1))))
                 .isInstanceOf(StorageException.class)
-                .hasMessageContaining("takes no more until a restart");
+                .hasMessageContaining("no further writes are accepted until the node restarts");
     }
 
     @Test
@@ -188,7 +188,7 @@ class RecordTableTest {
             assertThatThrownBy(() -> table.row("x".repeat(65))).isInstanceOf(IllegalArgumentException.class);
             assertThatThrownBy(() -> table.row("a").append(List.of(Value.of(new byte[5000]))))
                     .isInstanceOf(StorageException.class)
-                    .hasMessageContaining("the most is 4076");
+                    .hasMessageContaining("the limit is 4076");
         }
         assertThat(readBack()).isEmpty();
     }

@@ -38,12 +38,12 @@ class AddressTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "::1:7101|an IPv6 address stands in brackets, as in [::1]:7101",
-                "fe80::1|an IPv6 address stands in brackets",
+                "::1:7101|put an IPv6 address in brackets, as in [::1]:7101",
+                "fe80::1|put an IPv6 address in brackets",
                 "a:7101;2=b:7102|separate several with commas",
                 "127.0.0.1:7101; 2=127.0.0.1:7102|separate several with commas",
-                "http://10.0.0.1:7101|leave out what stands before the host",
-                "tcp://node-1:80|leave out what stands before the host",
+                "http://10.0.0.1:7101|leave out the scheme, such as http://",
+                "tcp://node-1:80|leave out the scheme, such as http://",
             })
     void commonMistakeIsRejectedWithRemedy(String text, String remedy) {
         assertThatThrownBy(() -> Address.parse(text)).hasMessageContaining(remedy);

@@ -27,7 +27,7 @@ class MeshConfigTest {
         "127.0.0.1, key,",
         "127.0.0.1, certificates,",
         "192.0.2.1, plaintext, the traffic is not encrypted",
-        "192.0.2.1, key, the key proves who speaks and hides nothing",
+        "192.0.2.1, key, but does not encrypt it",
         "192.0.2.1, certificates,",
         "192.0.2.1, insecure,"
     })

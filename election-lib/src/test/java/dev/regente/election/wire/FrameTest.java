@@ -87,7 +87,7 @@ class FrameTest {
             byte[] stream = ByteBuffer.allocate(8).putInt(length).array();
             assertThatThrownBy(() -> readAll(new Frames.Reader(1000), stream))
                     .isInstanceOf(MalformedMessage.class)
-                    .hasMessageContaining("the most is 1000");
+                    .hasMessageContaining("the limit is 1000");
         }
     }
 

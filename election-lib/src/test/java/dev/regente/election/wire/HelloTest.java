@@ -42,7 +42,7 @@ class HelloTest {
         }
         assertThatThrownBy(() -> Hello.decode(new ByteReader(Arrays.copyOf(bytes, bytes.length + 1))))
                 .isInstanceOf(MalformedMessage.class)
-                .hasMessage("1 bytes after its end");
+                .hasMessage("1 extra bytes after the end of a message");
     }
 
     @Test

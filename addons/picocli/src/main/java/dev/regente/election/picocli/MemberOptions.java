@@ -10,7 +10,7 @@ public final class MemberOptions {
             split = ",",
             paramLabel = "N",
             description = {
-                "Only the certificates with these numbers may add, remove and move members (all, except those of",
+                "Only the certificates with these numbers may add, remove and move members (default: all, except those of",
                 "removed nodes). The same on all nodes."
             })
     private int[] changedBy;

@@ -24,7 +24,7 @@ public final class SecurityOptions {
             paramLabel = "FILE",
             description = {
                 "The certificate of this node, in PEM: nodes talk over mutual TLS 1.3. It names the node",
-                "by URI:regente://CLUSTER/ID. With --tls-password a PKCS #12 file with the key in it."
+                "by URI:regente://CLUSTER/ID. With --tls-password, a PKCS #12 file that also holds the key."
             })
     private Path tlsCert;
 
@@ -40,7 +40,7 @@ public final class SecurityOptions {
     @Option(
             names = "--tls-ca",
             paramLabel = "FILE",
-            description = "The certificates of the authorities of all nodes' certificates, in PEM.")
+            description = "The CA certificates that issued the certificates of the nodes, in PEM.")
     private Path tlsCa;
 
     @Option(names = "--insecure", description = "Let unencrypted traffic leave this machine.")

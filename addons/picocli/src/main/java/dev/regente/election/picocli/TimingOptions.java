@@ -24,14 +24,16 @@ public final class TimingOptions {
             names = "--timeout",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "A leader silent for this long is suspected (500ms, or five longer heartbeats).")
+            description =
+                    "Suspect a leader that is silent for this long (500ms, or five heartbeats if that is longer).")
     private Duration timeout;
 
     @Option(
             names = "--lease",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Length of the leader's lease, at the level leased (500ms, or five longer heartbeats).")
+            description =
+                    "Length of the leader's lease, at the safety level leased (500ms, or five heartbeats if that is longer).")
     private Duration lease;
 
     /** Returns the time between two heartbeats of a leader. */
