@@ -13,7 +13,10 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.regex.Pattern;
 
-/** Opens the database of {@code --database}. No message quotes the URL. */
+/**
+ * Opens the lease store for the option {@code --database}. Error messages never quote the URL, which may contain
+ * secrets.
+ */
 final class DatabaseUrl {
     private static final Pattern WITH_PASSWORD = Pattern.compile("(?i)[?&;](password|pwd)=|//[^/?;]*:[^/?;]*@");
     private static final long CONNECT_MILLIS = 5_000;
@@ -46,14 +49,14 @@ final class DatabaseUrl {
         }
         pool.setJdbcUrl(url);
         pool.setMinimumIdle(1);
-        // the second one repeats a statement when the first has gone silent
+        // The second connection retries a statement when the first connection stops responding.
         pool.setMaximumPoolSize(2);
         pool.setConnectionTimeout(CONNECT_MILLIS);
         System.getProperties().putIfAbsent("org.slf4j.simpleLogger.log.com.zaxxer.hikari", "error");
         try {
             return JdbcRegister.of(new HikariDataSource(pool));
         } catch (HikariPool.PoolInitializationException e) {
-            // without a cause it counts as temporary
+            // An IOException without a cause counts as a temporary failure, so a supervisor restarts the node.
             throw new IOException("the database of the election cannot be used: "
                     + e.getCause().getMessage());
         }

@@ -17,13 +17,16 @@ import picocli.CommandLine.ExitCode;
  * {@code regente node replace}: replaces a lost disk with an empty one, and prints what it is waiting for.
  *
  * @param election started with {@link dev.regente.election.ElectionBuilder#replacesLostDisk}
- * @param hasOwnRecord whether one of its events {@linkplain #showsOwnRecord has shown} that
+ * @param hasOwnRecord whether an event {@linkplain #showsOwnRecord has shown} that the data directory already holds votes
  */
 record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStream out, PrintStream err) {
     private static final long POLL_MILLIS = 100;
     private static final long TIMEOUT_MILLIS = 60_000;
-    /** How long a node whose options do not fit a voter waits for other members. Members call a missing node every second. */
-    private static final long CALL_MILLIS = 8_000;
+    /**
+     * How long a node that is not configured as one of several voters waits for a member to connect. Members dial a
+     * missing node every second.
+     */
+    private static final long CONNECT_WAIT_MILLIS = 8_000;
 
     /** What the new disk is waiting for, and the nodes that are not connected; empty if it is not waiting. */
     static String waitReason(Explanation state) {
@@ -54,7 +57,8 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
 
     int run() {
         try (election) {
-            // answered before or after the request to replace; all later questions are answered after it
+            // This first query may overtake the request to replace the disk. All later queries are answered after that
+            // request.
             election.explain();
             CountDownLatch pause = new CountDownLatch(1);
             String lastReason = "";
@@ -67,7 +71,7 @@ record DiskReplacement(Election election, BooleanSupplier hasOwnRecord, PrintStr
                 if (hasOwnRecord.getAsBoolean() || (reason.isEmpty() && voters().contains(self()))) {
                     return finish(reason);
                 }
-                if (waited >= CALL_MILLIS && (!voters().contains(self()) || voters().size() == 1)) {
+                if (waited >= CONNECT_WAIT_MILLIS && (!voters().contains(self()) || voters().size() == 1)) {
                     return fail(
                             reason.isEmpty()
                                     ? Phrases.node(self()) + " is not a voter, so there is nothing to replace. Start it"

@@ -8,8 +8,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Tests that a node knows after a pause of its process whether it still leads, where a cached answer would be wrong:
- * asks repeatedly, and prints the first answer after each pause.
+ * Implements {@code --probe}, which shows that {@code isLeader()} is correct directly after a pause of the process,
+ * when a cached answer would be wrong. It polls {@code isLeader()}, and prints the first result after each pause.
  */
 final class LeadProbe {
     private static final long MIN_GAP_NANOS = 50_000_000;

@@ -18,17 +18,17 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A program that runs only while this node leads. It is asked to end early enough that it can be killed before the
- * lease ends.
+ * Runs the program of {@code regente run} while this node leads. The program gets SIGTERM early enough that it can
+ * still be killed before the lease expires.
  *
  * <p>A {@link ProgramGuard} kills the program when this process is killed. Nothing ends it while this process is paused.
  */
 final class LedProcess {
-    /** From the kill to the end of the lease. */
+    /** The safety margin between SIGKILL and the expiry of the lease. */
     static final Duration MARGIN = Duration.ofMillis(200);
 
-    /** How often the lead is looked at: it can end early, by a higher term. */
-    private static final long LOOK_MILLIS = 50;
+    /** How often the leadership is checked, because a higher term can end it before the lease expires. */
+    private static final long POLL_MILLIS = 50;
 
     /** A process that runs this long after SIGKILL is logged. */
     private static final long KILL_MILLIS = 1_000;
@@ -91,7 +91,7 @@ final class LedProcess {
             log.accept("this node leads, with token " + lead.token() + ": started " + command.get(0) + ", process "
                     + main.pid());
             while (mayRun(lead)) {
-                if (main.waitFor(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (main.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                     log.accept(command.get(0) + " ended with status " + main.exitValue());
                     stop(program, leaseLeft);
                     return OptionalInt.of(main.exitValue());
@@ -111,7 +111,7 @@ final class LedProcess {
         long end = System.nanoTime() + grace.toNanos();
         // the lease may end earlier than it seemed a moment ago, or last longer
         while (!ended.isDone() && System.nanoTime() - end < 0 && leaseLeft.get().compareTo(MARGIN) > 0) {
-            Waits.await(ended, LOOK_MILLIS);
+            Waits.await(ended, POLL_MILLIS);
         }
         if (!program.known().isEmpty()) {
             log.accept(command.get(0) + " did not end in time: killed");
@@ -123,7 +123,7 @@ final class LedProcess {
         ended.join();
     }
 
-    /** Ends the program soon, as at the end of a lead, and starts it no more. {@link #run} returns after that. */
+    /** Stops the program as at the end of a leadership, and never starts it again. {@link #run} then returns. */
     void close() {
         closed = true;
     }
@@ -132,7 +132,10 @@ final class LedProcess {
         return closed;
     }
 
-    /** Sets whether another node is to lead. The program is then stopped as by {@link #close}, and not started meanwhile. */
+    /**
+     * Sets whether a leadership transfer is pending. The program is then stopped, and is not started again until the
+     * transfer is over.
+     */
     void setTransferWanted(boolean wanted) {
         transferWanted = wanted;
     }

@@ -71,7 +71,7 @@ public final class Main {
                     "dev.regente.cli.CompletionCommand",
                     "lets the shell complete commands and options"));
 
-    /** The commands that run a server, some of them with more arguments. */
+    /** The commands that can run a server. */
     private static final Set<String> SERVERS = Set.of("node", "server", "atm", "mail", "clinic");
 
     /** The exit code for an internal error: {@code EX_SOFTWARE} of {@code sysexits.h}. */
@@ -100,7 +100,7 @@ public final class Main {
             System.setProperty("regente.version", Version.ofProduct());
         }
         if (args.length > 0 && SERVERS.contains(args[0])) {
-            endWithFailedThread(args[0]);
+            exitOnFatalError(args[0]);
             if ("10".equals(Security.getProperty(FAILURE_CACHE_SECONDS))) {
                 // the JDK's default; the name of a container does not exist while it restarts
                 Security.setProperty(FAILURE_CACHE_SECONDS, "1");
@@ -119,9 +119,9 @@ public final class Main {
     }
 
     /**
-     * Sets both names of the property for the encoding of the output: Java has renamed it, picocli reads the old one, and
-     * other commands the new one. On Windows a console's differs from that of files. Java 17 names neither if the output goes
-     * to a file.
+     * Sets the output encoding under both of its property names. Java has renamed the property; picocli reads the old
+     * name, and other commands read the new one. On Windows the console's encoding differs from that of files. Java 17
+     * sets neither property if the output goes to a file.
      */
     static void nameOutputEncoding() {
         String old = "sun.stdout.encoding";
@@ -132,10 +132,11 @@ public final class Main {
     }
 
     /**
-     * Ends this process as soon as a thread fails with an {@link Error}: without it a server could look healthy and do
-     * nothing. The exit code makes supervisors start it again. Other exceptions end at most what one client asked for.
+     * Makes this process exit as soon as a thread dies of an {@link Error}, because a server could otherwise look
+     * healthy and do nothing. The exit code makes supervisors restart it. Other exceptions affect at most one client's
+     * request, and are only printed.
      */
-    private static void endWithFailedThread(String command) {
+    private static void exitOnFatalError(String command) {
         Thread.setDefaultUncaughtExceptionHandler((thread, e) -> {
             try {
                 System.err.println("regente " + command + ": the thread " + thread.getName() + " has failed:");
@@ -197,8 +198,11 @@ public final class Main {
         return new PrintWriter(stream, true, isKnown ? Charset.forName(encoding) : fallback);
     }
 
-    /** Whether a command of nodes is to show or change the members of a running cluster; also with a misspelled action. */
-    private static boolean asksMembers(String name, String... arguments) {
+    /**
+     * Returns whether the arguments of {@code node} or {@code server} select {@link MembersCommand}. For {@code node},
+     * a misspelled action does too.
+     */
+    private static boolean isMembersCommand(String name, String... arguments) {
         String action = arguments.length == 0 ? "" : arguments[0];
         return switch (name) {
             case "server" -> MembersCommand.ACTIONS.contains(action);
@@ -217,7 +221,7 @@ public final class Main {
                     err.println("regente " + name + ": " + describe(e));
                     return ExitCode.USAGE;
                 }
-                Object instance = asksMembers(name, rest) ? new MembersCommand(name) : instance(command);
+                Object instance = isMembersCommand(name, rest) ? new MembersCommand(name) : instance(command);
                 CommandLine line = name.equals("sim") ? simulator(instance, rest) : new CommandLine(instance);
                 return configure(line, "regente " + name).execute(rest);
             }
@@ -233,8 +237,8 @@ public final class Main {
             for (Class<?> subcommand :
                     type.getAnnotation(CommandLine.Command.class).subcommands()) {
                 if (subcommand.getAnnotation(CommandLine.Command.class).name().equals(rest[0])) {
-                    // a command line of its own: given as a class, it would lack the options that it adds to its
-                    // annotations
+                    // Pass a CommandLine and not the class, which would lack the options that the subcommand adds
+                    // programmatically.
                     return new CommandLine(CommandLine.Model.CommandSpec.create())
                             .addSubcommand(new CommandLine(subcommand));
                 }
@@ -277,7 +281,10 @@ public final class Main {
                 });
     }
 
-    /** An argument {@code @FILE} stands for the options in that file. Without the file it is an argument that nobody knows. */
+    /**
+     * Returns an error message if a parse error was caused by an {@code @FILE} argument whose file does not exist or
+     * is unreadable.
+     */
     private static Optional<String> missingOptionsFile(CommandLine.ParameterException e, String... args) {
         Stream<String> suspects = e instanceof CommandLine.UnmatchedArgumentException unknown
                 ? unknown.getUnmatched().stream()

@@ -16,7 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** {@code regente manual}: serves the site of the manual, whose scripts a browser does not run from a file. */
+/** {@code regente manual}: serves the manual over HTTP, because a browser does not run its scripts from local files. */
 @Command(
         name = "manual",
         mixinStandardHelpOptions = true,
@@ -44,11 +44,14 @@ public final class ManualCommand implements Callable<Integer> {
         return Stream.of(launchers.resolveSibling("manual"), launchers.resolve("release/site/target/site"))
                 .filter(site -> Files.exists(site.resolve("hashmap.json")))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(withoutSite(launchers)));
+                .orElseThrow(() -> new IllegalArgumentException(missingSiteMessage(launchers)));
     }
 
-    /** The Markdown is beside the launcher in a clone, one level up in an archive, and with the other documents in Debian. */
-    private static String withoutSite(Path launchers) {
+    /**
+     * Returns the error message for a missing site, which points to the Markdown pages. They are beside the launcher
+     * in a clone, one level up in an archive, and in the documentation directory on Debian.
+     */
+    private static String missingSiteMessage(Path launchers) {
         Path first = Stream.of("docs", "../docs", "../../doc/regente/docs")
                 .map(docs -> launchers.resolve(docs + "/README.md").normalize())
                 .filter(Files::exists)

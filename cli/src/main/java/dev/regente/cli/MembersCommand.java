@@ -79,7 +79,7 @@ public final class MembersCommand implements Callable<Integer> {
         this.cluster = program.equals(SERVER) ? "sales" : "regente";
     }
 
-    /** Checked while the words are read, so that a misspelled action is named before a missing option. */
+    /** Validates the action during parsing, so that a misspelled action is reported before a missing option. */
     @Parameters(index = "0", paramLabel = "ACTION", description = "members, add, remove or move.")
     void setAction(String word) {
         if (!ACTIONS.contains(word)) {
@@ -148,18 +148,18 @@ public final class MembersCommand implements Callable<Integer> {
         int changed = Integer.parseInt(number);
         String address = node.substring(equals + 1);
         switch (action) {
-            case "add" -> members.add(changed, address, this::waiting);
-            case "move" -> members.move(changed, address, this::waiting);
+            case "add" -> members.add(changed, address, this::printWaitReason);
+            case "move" -> members.move(changed, address, this::printWaitReason);
             default -> {
                 if (members.list().stream().noneMatch(each -> each.id() == changed)) {
                     out.println("node " + changed + " is not a member");
                 }
-                members.remove(changed, this::waiting);
+                members.remove(changed, this::printWaitReason);
             }
         }
     }
 
-    private void waiting(String reason) {
+    private void printWaitReason(String reason) {
         out.println("waiting: " + reason);
         out.flush();
     }

@@ -119,7 +119,7 @@ public final class NodeCommand implements Callable<Integer> {
         AtomicReference<Election> built = new AtomicReference<>();
         Election election;
         try {
-            ElectionBuilder builder = describe().listener(event -> {
+            ElectionBuilder builder = createBuilder().listener(event -> {
                 printer.setSelf(built.get().config().self().number());
                 printer.accept(event);
                 if (event.kind() == ElectionEvent.Kind.STARTED && events == Events.TEXT) {
@@ -134,7 +134,7 @@ public final class NodeCommand implements Callable<Integer> {
             if (action != null) {
                 builder.replacesLostDisk(force);
             }
-            observation.describe(node.id, builder);
+            observation.configure(node.id, builder);
             election = builder.build();
             built.set(election);
             observation.startHttp(election, printer);
@@ -154,7 +154,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (commands) {
             new NodeConsole(election, new InputStreamReader(System.in, Charset.defaultCharset()), System.err).start();
         }
-        // a regular end releases the lead, so that the others need not wait for its expiry
+        // A graceful shutdown releases the leadership, so that the other nodes need not wait for the lease to expire.
         Runtime.getRuntime().addShutdownHook(new Thread(election::close, "regente-close"));
         try {
             return fail(end.get(), ExitCode.SOFTWARE);
@@ -163,7 +163,10 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    /** An administrator may replace a disk: the files must then belong to the user who runs the node. */
+    /**
+     * Gives the new files to the owner of the data directory. An administrator may run the replacement, but the node's
+     * user must be able to open the files.
+     */
     private void giveToOwnerOfDirectory() {
         try (Stream<Path> files = Files.list(node.data)) {
             for (Path file : files.toList()) {
@@ -175,7 +178,7 @@ public final class NodeCommand implements Callable<Integer> {
         }
     }
 
-    private ElectionBuilder describe() throws IOException {
+    private ElectionBuilder createBuilder() throws IOException {
         if (action != null && !action.equals("replace")) {
             throw new IllegalArgumentException("'" + action + "' is not an action: give replace, or leave it out");
         }
@@ -192,7 +195,7 @@ public final class NodeCommand implements Callable<Integer> {
         if (probe != null && probe.isZero()) {
             throw new IllegalArgumentException("--probe must be greater than 0");
         }
-        return node.describe().safety(safety).preemption(preemption);
+        return node.createBuilder().safety(safety).preemption(preemption);
     }
 
     private int fail(String message, int code) {

@@ -101,18 +101,18 @@ final class NodeOptions {
     }
 
     /**
-     * Creates the description of the node.
+     * Creates a builder that is configured with these options.
      *
      * @throws IOException if its database cannot be reached now
      */
-    ElectionBuilder describe() throws IOException {
+    ElectionBuilder createBuilder() throws IOException {
         ElectionBuilder builder = Election.builder(cluster).algorithm(algorithm);
         timing.describe(builder);
         builder.lease(lease());
         if (hasStore()) {
-            describeStore(builder);
+            configureStore(builder);
         } else {
-            describePeers(builder);
+            configurePeers(builder);
         }
         if (priority != null) {
             builder.priority(priority);
@@ -124,7 +124,7 @@ final class NodeOptions {
         return builder;
     }
 
-    private void describeStore(ElectionBuilder builder) throws IOException {
+    private void configureStore(ElectionBuilder builder) throws IOException {
         for (String option : List.of("--id", "--peers", "--data", "--role", "--members-changed-by")) {
             if (isGiven(option)) {
                 throw new IllegalArgumentException(option + " is for fixed nodes: leave it out with " + store.given());
@@ -133,7 +133,7 @@ final class NodeOptions {
         builder.register(store.open());
     }
 
-    private void describePeers(ElectionBuilder builder) {
+    private void configurePeers(ElectionBuilder builder) {
         if (!isGiven("--id") || peers == null) {
             throw new IllegalArgumentException(
                     "give --id N and --peers 1=HOST:PORT,...; or --kubernetes; or --database URL");

@@ -84,7 +84,7 @@ final class ObservationOptions {
     }
 
     /** Adds the requested metrics and traces to an election. */
-    void describe(int id, ElectionBuilder builder) throws IOException {
+    void configure(int id, ElectionBuilder builder) throws IOException {
         if (http != null) {
             builder.metrics(counters);
         }
@@ -120,8 +120,8 @@ final class ObservationOptions {
                     "--http: the host name '" + http.getHostString() + "' is unknown on this machine",
                     new UnknownHostException(http.getHostString()));
         }
-        // these properties affect the whole process, so the library does not set them: a silent client must not occupy
-        // a thread
+        // These properties affect the whole process, so the library does not set them. The time limits keep a silent
+        // client from occupying a thread.
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "10");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "10");
         // the JDK's 380 KiB for each of many requests would fill the small heap of a node

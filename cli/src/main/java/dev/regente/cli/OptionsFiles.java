@@ -69,7 +69,7 @@ final class OptionsFiles {
         }
     }
 
-    /** Messages do not repeat the line, which may contain a password. */
+    /** Splits one line into words. Error messages do not quote the line, which may contain a password. */
     private static List<String> split(String line, String place) {
         List<String> found = new ArrayList<>();
         Matcher plain = PLAIN.matcher(line);
@@ -86,7 +86,8 @@ final class OptionsFiles {
             } else if (OPEN_QUOTE.matcher(plain.group()).matches()) {
                 throw new IllegalArgumentException(place + ": a value begins with a quote and does not end with one");
             } else if (plain.group().contains("#")) {
-                // earlier releases cut the value there: to take all of it could lead a node to another, empty directory
+                // Earlier releases cut the value at the #. Using the whole value now could point a node at a
+                // different, empty directory.
                 throw new IllegalArgumentException(
                         place + ": a value contains #; put the value in quotes, or a space before a comment");
             } else {

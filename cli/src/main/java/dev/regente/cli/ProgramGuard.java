@@ -7,13 +7,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * A shell that kills the processes of a program when this process dies, which it notices by the end of its input. Linux's own signal at
- * the death of a parent does not suffice: it is cancelled when the program changes its user, and misses the program's children.
+ * A watchdog shell that kills the processes of a program when this process dies. The shell notices that when its input
+ * is closed. Linux's parent-death signal is not enough: it is cancelled when the program changes its user, and does
+ * not reach the program's children.
  */
 final class ProgramGuard implements AutoCloseable {
     /**
-     * Each line of the input lists the known processes as {@code PID:START}; the time of the start tells a process from a later one with
-     * its number. After those, the script kills what has the mark {@code $1}, several times because processes may fork meanwhile.
+     * The watchdog script. Each input line lists the known processes as {@code PID:START}; the start time
+     * distinguishes a process from a later one with the same id. After killing those, the script kills all processes
+     * that carry the marker {@code $1}. It repeats that, because processes may fork meanwhile.
      */
     private static final String SCRIPT = """
             trap '' HUP INT QUIT TERM TSTP

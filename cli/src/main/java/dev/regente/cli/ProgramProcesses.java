@@ -17,8 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * All processes of one start of a program, also those whose parent has exited. Searches for them run on threads of their own,
- * because reading {@code /proc} can take longer than a lease.
+ * Tracks and stops all processes of one run of a program, including those whose parent has exited. Searches run on
+ * background threads, because reading {@code /proc} can take longer than a lease.
  *
  * <p>The program stays in the process group of this process, so that Ctrl-Z and a kill of the group reach it; the group therefore cannot
  * tell its processes from others. They are known as descendants of processes seen earlier, and on Linux by a random number that they
@@ -33,21 +33,21 @@ final class ProgramProcesses implements AutoCloseable {
     private static final String VARIABLE = "REGENTE_RUN";
     private static final boolean LINUX = System.getProperty("os.name").startsWith("Linux");
 
-    /** The place of the number of threads in {@code /proc/PID/stat}, counted from the state. */
+    /** The index of the thread count in {@code /proc/PID/stat}, counted from the state field. */
     private static final int THREADS = 17;
 
-    /** The place of the start time there, which is counted in ticks of {@link #TICK}. */
+    /** The index of the start time in that file. The time is in units of {@link #TICK}. */
     private static final int START = 19;
 
     private static final Duration TICK = Duration.ofMillis(10);
-    /** The time between two notes of the descendants, each of which reads the list of all processes. */
-    private static final Duration BETWEEN_NOTES = Duration.ofSeconds(1);
+    /** The interval between two scans for descendants, each of which reads the list of all processes. */
+    private static final Duration SCAN_INTERVAL = Duration.ofSeconds(1);
     /** The longest time between two searches while the program stops. */
     private static final long SEARCH_MILLIS = 50;
 
     /** Whether this machine has a shell for the {@link ProgramGuard}, and the {@code prlimit} of util-linux. */
     record Tools(boolean shell, boolean prlimit) {
-        /** Tries each of them. */
+        /** Finds out which of the tools work on this machine. */
         static Tools find() throws InterruptedException {
             return new Tools(
                     works(List.of(ProgramGuard.SHELL, "-c", "exit")),
@@ -91,11 +91,11 @@ final class ProgramProcesses implements AutoCloseable {
             throw e;
         }
         known.add(main.toHandle());
-        tellGuard();
+        updateGuard();
         Waits.inBackground("regente-descendants", () -> {
-            for (long millis = SEARCH_MILLIS; !Waits.await(stopping, millis); millis = BETWEEN_NOTES.toMillis()) {
-                noteDescendants();
-                tellGuard();
+            for (long millis = SEARCH_MILLIS; !Waits.await(stopping, millis); millis = SCAN_INTERVAL.toMillis()) {
+                recordDescendants();
+                updateGuard();
             }
         });
     }
@@ -121,21 +121,25 @@ final class ProgramProcesses implements AutoCloseable {
         return CompletableFuture.runAsync(this::terminateAndAwait, task -> Waits.inBackground("regente-stop", task));
     }
 
-    /** Processes that start after the signal get none: they may be part of the program's clean-up. */
+    /**
+     * Sends SIGTERM, and waits until all processes have exited. Processes that start after the signal do not get it,
+     * because they may be part of the program's clean-up.
+     */
     private void terminateAndAwait() {
-        // this thread is new, so its start is the present by the clock of processes; the signals follow in a later tick
+        // This thread has just started, so its start time is the current time on the clock of /proc. The signals
+        // follow in a later tick.
         long now = ticks(field("thread-self", START));
         LockSupport.parkNanos(TICK.toNanos());
         if (!LINUX) {
-            noteDescendants(); // nothing else finds them when their parents have exited
+            recordDescendants(); // nothing else finds them when their parents have exited
         }
         List<ProcessHandle> first = known();
         first.forEach(ProcessHandle::destroy);
-        List<ProcessHandle> running = running();
+        List<ProcessHandle> running = findRunning();
         running.stream()
                 .filter(each -> !first.contains(each) && LINUX && ticks(field(each.pid(), START)) <= now)
                 .forEach(ProcessHandle::destroy);
-        for (; !running.isEmpty(); running = running()) {
+        for (; !running.isEmpty(); running = findRunning()) {
             if (isKilled) {
                 running.forEach(ProcessHandle::destroyForcibly);
             }
@@ -157,8 +161,8 @@ final class ProgramProcesses implements AutoCloseable {
         guard.close();
     }
 
-    /** Replaces a guard that somebody has killed. */
-    private void tellGuard() {
+    /** Sends the known processes to the guard, and restarts the guard if somebody has killed it. */
+    private void updateGuard() {
         List<String> processes = known().stream()
                 .map(each -> each.pid() + ":" + field(each.pid(), START))
                 // on Linux, a process without a start time has just exited
@@ -170,12 +174,12 @@ final class ProgramProcesses implements AutoCloseable {
                 guard.watch(processes);
             }
         } catch (IOException e) {
-            // tried again with the next note
+            // The next scan tries again.
         }
     }
 
-    /** Notes the present descendants, so that they stay known when their parents exit. */
-    private void noteDescendants() {
+    /** Records the current descendants, so that they stay known when their parents exit. */
+    private void recordDescendants() {
         List.copyOf(known).stream().filter(each -> !isRunning(each)).forEach(known::remove);
         for (ProcessHandle each : List.copyOf(known)) {
             if (each.parent().filter(known::contains).isEmpty()) {
@@ -185,20 +189,20 @@ final class ProgramProcesses implements AutoCloseable {
     }
 
     /** Searches for the processes that run now. */
-    private List<ProcessHandle> running() {
+    private List<ProcessHandle> findRunning() {
         List<ProcessHandle> found = search();
         // one search misses a process that starts a child and exits meanwhile
         return found.isEmpty() ? search() : found;
     }
 
     private List<ProcessHandle> search() {
-        noteDescendants();
+        recordDescendants();
         if (LINUX) {
             ProcessHandle.allProcesses()
                     .filter(each -> !known.contains(each) && isMarked(each))
                     .forEach(known::add);
         }
-        tellGuard();
+        updateGuard();
         return known();
     }
 
@@ -207,7 +211,10 @@ final class ProgramProcesses implements AutoCloseable {
                 || read(process.pid(), "environ").contains(VARIABLE + "=" + mark + "\0");
     }
 
-    /** A zombie is alive for Java. It stays for ever if this is process 1 of a container, because Java reaps only what it has started. */
+    /**
+     * Returns whether a process is running and is not a zombie, which Java reports as alive. If this is process 1 of a
+     * container, a zombie stays forever, because Java reaps only the processes that it started.
+     */
     private static boolean isRunning(ProcessHandle process) {
         // a process whose first thread has exited has the state of a zombie too
         boolean zombie = field(process.pid(), 0).equals("Z")

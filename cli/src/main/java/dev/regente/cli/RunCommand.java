@@ -54,8 +54,8 @@ import picocli.CommandLine.Spec;
         })
 public final class RunCommand implements Callable<Integer> {
     private static final int HEARTBEATS_IN_LEASE = 3;
-    private static final long LOOK_MILLIS = 100;
-    private static final Duration BETWEEN_TOKENS = Duration.ofMillis(20);
+    private static final long POLL_MILLIS = 100;
+    private static final Duration TOKEN_SWITCH_WAIT = Duration.ofMillis(20);
 
     @Spec
     CommandSpec spec;
@@ -80,7 +80,7 @@ public final class RunCommand implements Callable<Integer> {
     /** Why the node has given up; null while it has not. */
     private volatile String haltReason;
 
-    /** A program needs time to end, which is part of the lease. */
+    /** Raises the default of {@code --lease}, because the lease must cover the time that the program needs to stop. */
     static final class LongLease implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec command) {
@@ -110,12 +110,13 @@ public final class RunCommand implements Callable<Integer> {
             throw new IllegalArgumentException("there is no program " + program.get(0) + " on this machine");
         }
         ProgramProcesses.Tools tools = ProgramProcesses.Tools.find();
-        LedProcess led = new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::queue);
+        LedProcess led =
+                new LedProcess(program, Map.of("REGENTE_CLUSTER", node.cluster), grace, tools, this::printQueued);
         Semaphore elected = new Semaphore(0);
         Election election;
         try {
             // sticky: the return of a node of higher rank is no reason to restart the program
-            ElectionBuilder builder = node.describe()
+            ElectionBuilder builder = node.createBuilder()
                     .safety(Safety.LEASED)
                     .preemption(Preemption.sticky())
                     .onElected(lead -> elected.release())
@@ -130,20 +131,21 @@ public final class RunCommand implements Callable<Integer> {
             if (!node.hasStore()) {
                 builder.asksBeforeHandOff(); // only a change of the members asks for a transfer
             }
-            observation.describe(node.id, builder);
+            observation.configure(node.id, builder);
             election = builder.build();
             Log.of(RunCommand.class)
                     .info("Joining the cluster '{}' (--cluster), whose leader runs {}", node.cluster, program.get(0));
             if (!tools.shell()) {
-                say(ProgramGuard.SHELL + " is missing, so the program will keep running if this process is killed");
+                print(ProgramGuard.SHELL + " is missing, so the program will keep running if this process is killed");
             }
-            observation.startHttp(election, event -> say(event.explanation().toSentence()));
+            observation.startHttp(election, event -> print(event.explanation().toSentence()));
             election.start();
         } catch (ElectionStartException | IOException e) {
-            say(e.getMessage());
+            print(e.getMessage());
             return ElectionStartException.isTemporary(e) ? ExitCode.SOFTWARE : ExitCode.USAGE;
         }
-        // closing releases the lead: another node may start the program once this one's has ended
+        // Closing the election releases the leadership, so the shutdown hook waits until the program has stopped and
+        // the election is closed.
         CompletableFuture<Void> ended = new CompletableFuture<>();
         Runnable atExit = () -> {
             led.close();
@@ -153,7 +155,7 @@ public final class RunCommand implements Callable<Integer> {
         try (election) {
             return runWhileLeading(election, elected, led);
         } catch (IOException e) {
-            queue("cannot start " + program.get(0) + ": " + e.getMessage());
+            printQueued("cannot start " + program.get(0) + ": " + e.getMessage());
             return ExitCode.SOFTWARE;
         } finally {
             LogQueue.SHARED.flush();
@@ -173,35 +175,41 @@ public final class RunCommand implements Callable<Integer> {
             Optional<Lead> lead = election.lead().filter(led::mayRun);
             if (lead.isEmpty()) {
                 // a lead that nearly ended may recover without a new election
-                elected.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS);
+                elected.tryAcquire(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 continue;
             }
             led.setVariable(
                     "REGENTE_NODE", Integer.toString(election.config().self().number()));
             OptionalInt status = led.run(lead.get(), () -> leaseLeft(election));
             if (status.isPresent()) {
-                // supervisors take 2 for a wrong configuration, and do not restart
+                // Supervisors treat exit status 2 as a configuration error, and would not restart the node.
                 return status.getAsInt() == ExitCode.USAGE ? ExitCode.SOFTWARE : status.getAsInt();
             }
         }
         if (haltReason != null) {
-            queue(haltReason);
+            printQueued(haltReason);
         }
         return ExitCode.SOFTWARE;
     }
 
-    /** When a leader takes a new token, it has no lead for a moment. */
+    /**
+     * Returns the remaining lease. Waits briefly first, because a leader that switches to a new token has no
+     * leadership for a moment.
+     */
     static Duration leaseLeft(Election election) throws InterruptedException {
-        election.awaitLeader(BETWEEN_TOKENS);
+        election.awaitLeader(TOKEN_SWITCH_WAIT);
         return election.lead().map(Lead::remaining).orElse(Duration.ZERO);
     }
 
-    /** Once the node runs, nothing may wait for the standard error: perhaps nobody reads it. */
-    private void queue(String message) {
-        LogQueue.SHARED.add(() -> say(message));
+    /**
+     * Prints a message through the log queue. Once the node runs, it must not block on standard error, which nobody
+     * may be reading.
+     */
+    private void printQueued(String message) {
+        LogQueue.SHARED.add(() -> print(message));
     }
 
-    private void say(String message) {
+    private void print(String message) {
         CommandLine line = spec.commandLine();
         line.getErr().println(spec.qualifiedName() + ": " + message);
         line.getErr().flush();

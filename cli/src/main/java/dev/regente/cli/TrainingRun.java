@@ -64,7 +64,7 @@ final class TrainingRun {
         }
     }
 
-    /** A file needs other classes than a bundled scenario, and so does a run without options. */
+    /** Runs a scenario from a file and without options, which loads other classes than a bundled scenario does. */
     private static void runScenarioFile(Path file) {
         try {
             Files.writeString(file, "{ until: 3s, faults: [{ at: 1s, crash: leader, for: 1s }] }");

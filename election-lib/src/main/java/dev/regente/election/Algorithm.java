@@ -13,12 +13,21 @@ import java.util.function.Function;
 
 /** The algorithm that chooses the candidate. It decides how soon and in which order nodes try, not how safe the result is. */
 public enum Algorithm {
-    /** The available node of the highest rank (Garcia-Molina, 1982), made safe. */
+    /**
+     * Chooses the available node with the highest priority (Garcia-Molina, 1982). A majority or a lease store then
+     * confirms it.
+     */
     BULLY,
-    /** The best node that a message round the ring of voters finds, in their configured order; made safe. */
+    /**
+     * Passes a message around the ring of voters, in their configured order, and chooses the best node that it finds.
+     * A majority or a lease store then confirms that node.
+     */
     RING;
 
-    /** Returns this algorithm as the part of a kernel that decides when a node campaigns. */
+    /**
+     * Returns the factory of this algorithm's nominator, the part of a kernel that decides when a node becomes a
+     * candidate.
+     */
     Function<Nominator.Confirmation, Nominator> nominator() {
         return this == BULLY ? BullyNominator::new : RingNominator::new;
     }

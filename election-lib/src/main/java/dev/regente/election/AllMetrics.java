@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Forwards all calls to several metrics. Their exceptions are logged. */
+/**
+ * Forwards each measurement to several {@link ElectionMetrics}. The first exception that one of them throws is logged;
+ * none is passed on.
+ */
 final class AllMetrics implements ElectionMetrics, ElectionMeter.Listener {
     private static final Log LOG = Log.of("dev.regente.election.Callbacks");
     static final AllMetrics NONE = new AllMetrics(List.of());

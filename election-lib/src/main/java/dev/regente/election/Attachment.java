@@ -29,8 +29,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A kernel of your own on a node of the election: on the same event loop, over the same connections, with stores in the same
- * data directory. It belongs to one {@link Election}; create a new one for the next.
+ * Runs a kernel (a deterministic state machine) of your own beside the election. It shares the node's event loop,
+ * connections and data directory. An attachment belongs to one {@link Election}; create a new one for the next.
  *
  * <p>Two functions connect them: one turns events of the election into requests to your kernel, the other turns notices of your
  * kernel into requests to the election. Both are called on the event loop and must only translate.
@@ -200,20 +200,20 @@ public final class Attachment<M> {
     }
 
     /** Tells the kernel of its members. On the event loop. */
-    void passMembers(Roster members, boolean isFirstDisk) {
+    void notifyMembersChanged(Roster members, boolean isFirstDisk) {
         if (memberChanges != null) {
             memberChanges.changed(members, isFirstDisk).forEach(host::requestNow);
         }
     }
 
     /** Tells the kernel that its stores may lack what another process has written. On the event loop. */
-    void passReturn() {
+    void notifyRestoredFromCopy() {
         if (returnedFromCopy != null) {
             host.requestNow(returnedFromCopy.apply(ThreadLocalRandom.current().nextLong()));
         }
     }
 
-    /** Why these members cannot replace the present ones yet; empty if they can. On the event loop. */
+    /** Returns why the kernel cannot switch to these members yet; empty if it can. Called on the event loop. */
     String whyNotYet(Roster next) {
         return memberChanges == null ? "" : memberChanges.whyNotYet(next);
     }

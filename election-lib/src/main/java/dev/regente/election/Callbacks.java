@@ -17,11 +17,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The application's callbacks for one election. A builder fills them in; the election has a copy of its own. */
+/**
+ * The application's callbacks and hooks for one election. A builder collects them, and each election gets its own
+ * copy.
+ */
 final class Callbacks {
     private static final Log LOG = Log.of(Callbacks.class);
     private static final int MAX_TEXT = 300;
-    private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long OUT_OF_MEMORY_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
     static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
 
@@ -30,9 +33,9 @@ final class Callbacks {
     Consumer<Leadership> leaderChanged = leadership -> {};
     Consumer<ElectionEvent> listener = event -> {};
     AllMetrics metrics = AllMetrics.NONE;
-    /** The check whether this node may lead, or null. */
+    /** The application's eligibility check; null if there is none. */
     EligibilityWatch.@Nullable Check check;
-    /** How long this node is no candidate after {@link #elected} has failed; null if it goes on leading. */
+    /** How long this node stays out of elections after {@link #elected} has thrown; null if it keeps leading. */
     @Nullable
     BackOff backOff;
     /** The address of this node's application, for the other nodes; null for none. */
@@ -44,14 +47,14 @@ final class Callbacks {
 
     /** Who may change the members. */
     MemberRights memberRights = MemberRights.ALL;
-    /** What the kernel is told at each start, before its first message. */
+    /** The requests that the kernel gets at each start, before its first message. */
     final List<ElectionAsk> firstRequests = new ArrayList<>();
 
     private @Nullable Duration nextPause;
     private volatile @Nullable String electedFailure;
 
     /**
-     * How long a node is no candidate after a failed {@code onElected}.
+     * The exponential back-off during which a node is not a candidate after {@code onElected} has thrown.
      *
      * @param first after the first failure; twice as long after each that follows it
      * @param most the longest time
@@ -100,10 +103,10 @@ final class Callbacks {
 
     void eligibleWhen(EligibilityCheck question, Duration every, Duration atMost) {
         Objects.requireNonNull(question, "eligibleWhen");
-        check = new EligibilityWatch.Check(() -> objection(question.check()), every, atMost);
+        check = new EligibilityWatch.Check(() -> toObjection(question.check()), every, atMost);
     }
 
-    private static Objection objection(Eligibility answer) {
+    private static Objection toObjection(Eligibility answer) {
         if (answer == null) {
             return new Objection("its eligibility check returned null", true);
         }
@@ -170,15 +173,15 @@ final class Callbacks {
     }
 
     /**
-     * Returns a task that calls {@code onRevoked}, again and again while there is no memory for it: an application that does not
-     * hear of the end would go on as the leader. The task itself allocates nothing. It runs on the callback thread.
+     * Returns a task for the callback thread that calls {@code onRevoked}. The task allocates nothing, and retries
+     * after an {@code OutOfMemoryError}, because an application that misses this call would keep acting as the leader.
      */
     Runnable revocation(Lead lead, RevokeReason reason) {
         Runnable call = () -> revoked.accept(lead, reason);
-        return () -> SupervisedThread.insist(NO_MEMORY_NANOS, call);
+        return () -> SupervisedThread.insist(OUT_OF_MEMORY_RETRY_NANOS, call);
     }
 
-    /** Why the last {@code onElected} failed, in one line; null if it did not, or there was none. From any thread. */
+    /** Returns the exception of the last {@code onElected} call in one line; null if it did not throw. Thread-safe. */
     @Nullable
     String electedFailure() {
         return electedFailure;

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * One node's part in the election of a cluster.
+ * One node's participation in the leader election of a cluster. This is the main entry point of the library.
  *
  * <pre>{@code
  * try (Election election = Election.builder("orders")
@@ -122,7 +122,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return leadership().leader().map(services()::get);
     }
 
-    /** Returns the addresses of the applications that nodes told this one, by node. A node may have ended since. */
+    /** Returns the application address that each node has advertised to this one. A node may have stopped since. */
     public Map<NodeId, Service> services() {
         return local.services();
     }
@@ -147,7 +147,7 @@ public final class Election implements LeaderElection, AutoCloseable {
                 : local.driver().handOff(to);
     }
 
-    /** Gives up the leadership, if this node has it. The node is then no candidate for this long. */
+    /** Gives up the leadership, if this node has it. The node is then not a candidate for the given time. */
     public void stepDown(Duration duration) {
         control.request(new ElectionRequest.StepDown(duration, "asked"));
     }
@@ -170,10 +170,11 @@ public final class Election implements LeaderElection, AutoCloseable {
     }
 
     /**
-     * Releases the leadership, so that another node need not wait for its end, and stops. An {@link ElectionNode} goes on without this
-     * election. Waits for the node, and then, unless called from a callback, for the callbacks: at most 5 seconds each, also on an
-     * interrupted thread. After that this node does not lead, and no callback begins but an {@code onRevoked} that is owed. May be
-     * called more than once; a call before {@link #start} prevents the start.
+     * Stops this election, and releases the leadership so that another node can take over without waiting for the
+     * lease. An {@link ElectionNode} continues with its other elections. Waits for the node and then, unless called
+     * from a callback, for the callbacks: at most 5 seconds each, also on an interrupted thread. Afterwards this node
+     * does not lead, and no callback starts except a pending {@code onRevoked}. May be called more than once; a call
+     * before {@link #start} prevents the start.
      */
     @Override
     public void close() {
@@ -241,7 +242,7 @@ public final class Election implements LeaderElection, AutoCloseable {
         return node.started().loop.port();
     }
 
-    /** Shows and changes the members of the cluster while it runs. */
+    /** Returns an object that lists and changes the members of the running cluster. */
     public Members members() {
         return new Members(config(), config().self());
     }

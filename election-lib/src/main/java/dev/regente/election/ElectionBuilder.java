@@ -257,9 +257,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Says that the data of this node was restored from a backup, into an empty directory, and that it belongs to a new cluster. It then
-     * ignores the machines of the earlier cluster that knew its earlier disk, and never takes their members as proof that its own disk is
-     * stale. Give it at every start with this directory.
+     * Declares that the data of this node was restored from a backup into an empty directory, and now belongs to a new
+     * cluster. The node then ignores the machines of the old cluster that knew its previous disk, and never concludes
+     * from their list of members that its own disk is stale. Call this at every start with this directory.
      */
     public ElectionBuilder restored() {
         singleElectionMethods.add("restored");
@@ -268,8 +268,9 @@ public final class ElectionBuilder {
     }
 
     /**
-     * Lets the empty directory of this node replace a lost one, as {@link ElectionRequest.Replace} does, but from the start. So the node
-     * never forms a cluster alone, and its peers may be those from before a change of the members. Without effect on a disk that votes.
+     * Lets the empty data directory of this node replace a lost one. Unlike {@link ElectionRequest.Replace}, this
+     * takes effect from the start, so the node never forms a cluster alone, and its list of peers may be outdated. Has
+     * no effect if the directory can vote already.
      *
      * @param force as for {@link ElectionRequest.Replace}
      */
@@ -458,7 +459,10 @@ public final class ElectionBuilder {
         return new ElectionNode(new NamedElectionsNode<>(config, callbacks.check, warmUp()));
     }
 
-    /** The failover with a lease store waits for the store, and gains nothing from a warm JVM. */
+    /**
+     * Returns the action that starts the JVM warm-up. With a lease store there is none, because the store's latency
+     * dominates a failover.
+     */
     private Consumer<BooleanSupplier> warmUp() {
         Algorithm chosen = algorithm;
         return warmsUp && store == null ? isRunning -> WarmUp.beginOnce(chosen, isRunning) : isRunning -> {};
@@ -500,7 +504,7 @@ public final class ElectionBuilder {
                 "security: a certificate needs a fixed node number; use a shared key");
         check(attachments.isEmpty(), "attach: other kernels need fixed peers, and cannot be used with a lease store");
         check(role == null || role == Roster.Role.VOTER, "role: " + ElectionConfig.ALL_MAY_LEAD);
-        // until the start, when it gets its own
+        // A placeholder: the lease store assigns the real number at the start.
         NodeId any = NodeId.of(1);
         String listens = bind == null ? "0.0.0.0:0" : bind;
         Roster alone = new Roster(List.of(new Roster.Member(any, Roster.Role.VOTER, 0)));

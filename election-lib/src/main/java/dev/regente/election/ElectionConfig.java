@@ -214,7 +214,7 @@ public record ElectionConfig(
                 Optional.empty());
     }
 
-    /** The configuration of one of many elections on this node. */
+    /** Returns the configuration for one named election on this node. */
     ElectionConfig named(int priority, Preemption newPreemption, boolean newAsksBeforeHandOff) {
         check(leaseStore == null || priority != NEVER, "priority: " + ALL_MAY_LEAD);
         Roster.Member own = roster.member(self);
@@ -244,7 +244,7 @@ public record ElectionConfig(
         return leaseStore instanceof JdbcRegister database ? Optional.of(database) : Optional.empty();
     }
 
-    /** The configuration with the number that the lease store has given to this node. */
+    /** Returns a copy with the node number that the lease store has assigned. */
     ElectionConfig numbered(NodeId id) {
         Roster.Member own = roster.member(self);
         Roster only = new Roster(List.of(new Roster.Member(id, own.role(), own.priority())));
@@ -283,7 +283,10 @@ public record ElectionConfig(
                 ", ", ids.stream().map(id -> Integer.toString(id.number())).toList());
     }
 
-    /** Refuses a hold-down of at most {@code least}: it could end before the node notices a failure. */
+    /**
+     * Rejects a hold-down that is not longer than {@code least}, because it could end before the node notices a
+     * failure.
+     */
     private static void checkHoldDown(Preemption preemption, Duration least, String name) {
         PreemptionPolicy policy = preemption.toProtocol();
         Duration holdDown = Duration.ofNanos(policy.holdDownNanos());
@@ -301,7 +304,7 @@ public record ElectionConfig(
         int voters = roster.voters().size();
         int spare = voters - roster.quorum();
         if (leaseStore != null) {
-            // the lease store gives the votes
+            // A lease store needs no voters, so the advice about their number does not apply.
             voters = 0;
         } else if (voters == 1) {
             lines.add("the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");

@@ -15,7 +15,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The functions of an {@link Election} that few applications need: requests to it, and functions for tests. Thread-safe.
+ * Advanced operations on an {@link Election} that few applications need: direct requests, checks before the start, and
+ * hooks for tests. Thread-safe.
  *
  * @see Election#control
  */
@@ -74,8 +75,9 @@ public final class ElectionControl {
     }
 
     /**
-     * Returns the time at which the certificate expires that this node shows to the others, or before it an intermediate one or that of
-     * its authority. From then on new connections can be refused. Empty if the node has no certificate, or was not started.
+     * Returns the earliest expiry in this node's certificate chain, including intermediate certificates and the
+     * authority. From then on new connections can be refused. Empty if the node has no certificate, or was not
+     * started.
      */
     public Optional<Instant> certificateEnd() {
         ElectionDriver driver = local.last;

@@ -50,19 +50,19 @@ class ElectionDriver implements KernelSetup.Listener {
     private static final long REVOKED_MILLIS = 3_000;
 
     /**
-     * What a driver works for and with.
+     * The dependencies of a driver.
      *
      * @param name of the kernel and its channel
      * @param term keeps the votes of this node
      */
-    record Parts(
+    record Dependencies(
             String name, ElectionConfig config, ElectionState state, List<Attachment<?>> attachments, Store term) {}
 
     final ElectionConfig config;
     final ElectionState state;
     final List<Attachment<?>> attachments;
     final KernelSetup<ElectionMessage> setup;
-    /** The service of each peer, as of its last connection. */
+    /** The application address that each peer advertised when it last connected. */
     final Map<NodeId, Service> services = new ConcurrentHashMap<>();
 
     private final Callbacks callbacks;
@@ -81,7 +81,7 @@ class ElectionDriver implements KernelSetup.Listener {
      * @param voter the kernel again if a majority confirms leaders; else null
      */
     ElectionDriver(
-            Parts parts,
+            Dependencies parts,
             Kernel<ElectionMessage> kernel,
             LongFunction<Explanation> kernelState,
             @Nullable ElectionKernel voter) {
@@ -107,8 +107,8 @@ class ElectionDriver implements KernelSetup.Listener {
                 config.self().number(),
                 config.roster().ids().stream().map(NodeId::number).toList(),
                 name,
-                ElectionEvent.word(config.algorithm()),
-                ElectionEvent.word(config.safety()));
+                ElectionEvent.toHyphenated(config.algorithm()),
+                ElectionEvent.toHyphenated(config.safety()));
         return new RecordingKernel<>(kernel, subject, message -> message.body().type(), callbacks.trace);
     }
 
@@ -142,10 +142,11 @@ class ElectionDriver implements KernelSetup.Listener {
     /** Lets operators change the members while the node runs, if this kind of election has members. Call it before the start. */
     void acceptMemberChanges() {}
 
-    /** Begins the only election of a node. On the loop, before its kernel starts. */
+    /** Starts the election of a single-election node. Called on the event loop, before the kernel starts. */
     void started() {
         state.started(NanoClock.nanos());
-        // after the kernel's start, and before its record is written, so before any candidacy
+        // This runs after the kernel has started but before its first write is durable, so before the node can become
+        // a candidate.
         loop.run(objections::start);
         callbacks.firstRequests.forEach(first -> host.request(() -> first));
     }
@@ -161,7 +162,10 @@ class ElectionDriver implements KernelSetup.Listener {
         objections.stop();
     }
 
-    /** Ends a named election while its node goes on, and then runs a task on the loop. May be called again. */
+    /**
+     * Ends a named election while its node keeps running, and then runs a task on the event loop. May be called more
+     * than once.
+     */
     Future<?> close(Supplier<?> afterwards) {
         return loop.submit(() -> {
             end();
@@ -210,7 +214,7 @@ class ElectionDriver implements KernelSetup.Listener {
     /** See {@link Election#handOff}. */
     CompletableFuture<HandOffResult> handOff(@Nullable NodeId target) {
         CallbackThread thread = state.callbackThread();
-        // a callback that waits for the result keeps onRevoked from running
+        // If a callback waits for the result, onRevoked cannot run, so the result must not wait for onRevoked.
         boolean followsRevoked = !thread.isCurrent();
         CompletableFuture<HandOffResult> answer = new CompletableFuture<>();
         CompletableFuture<Optional<HandOffResult>> decision = loop.submit(() -> {
@@ -220,7 +224,8 @@ class ElectionDriver implements KernelSetup.Listener {
             }
             return result;
         });
-        // a thread of its own: the application can block every pool, and what it chains to the future may block too
+        // Use a new thread: the application may have blocked every pool, and the code that it chains to the future may
+        // block too.
         Waits.inBackground("regente-" + config.self() + "-transfer", () -> {
             String why = Waits.await(decision, Waits.LIMIT_MILLIS) ? "stopped" : "does-not-answer";
             decision.complete(Optional.empty());
@@ -300,7 +305,7 @@ class ElectionDriver implements KernelSetup.Listener {
         return false;
     }
 
-    /** Adds to the state of the kernel what this node knows of those who confirm leaders. */
+    /** Adds the state of whatever confirms the leader (the voters or the lease store) to the kernel's explanation. */
     Explanation explainConfirmation(Explanation kernel, Map<NodeId, String> links) {
         return loop.explainStore(kernel, setup.name(), links);
     }

@@ -71,7 +71,7 @@ public record ElectionEvent(
         } else if (notice instanceof ElectionNotice.Elected it) {
             return of(Kind.ELECTED, self, it.token(), "", nanos, wallMillis);
         } else if (notice instanceof ElectionNotice.Revoked it) {
-            return of(Kind.REVOKED, self, it.token(), word(it.reason()), nanos, wallMillis);
+            return of(Kind.REVOKED, self, it.token(), toHyphenated(it.reason()), nanos, wallMillis);
         } else if (notice instanceof ElectionNotice.AtRisk it) {
             return of(Kind.AT_RISK, self, it.token(), "majority-silent", nanos, wallMillis);
         } else if (notice instanceof ElectionNotice.HandOffWanted it) {
@@ -96,7 +96,7 @@ public record ElectionEvent(
     }
 
     /** Returns the name of a constant in lower case, with hyphens. */
-    static String word(Enum<?> constant) {
+    static String toHyphenated(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -3,8 +3,9 @@ package dev.regente.election;
 import java.util.List;
 
 /**
- * Gets counts and measurements of an election. Implement the methods that you need; {@link
- * dev.regente.election.observe.Counters} keeps all of them, and there are binders for Micrometer and the flight recorder.
+ * Receives counts and measurements of an election. Implement the methods that you need. {@link
+ * dev.regente.election.observe.Counters} collects all of them, and there are binders for Micrometer and the flight
+ * recorder.
  *
  * <p>Called on the election's own threads: a method must return at once and must not block. Exceptions are logged and
  * ignored. All durations are nanoseconds and never negative.
@@ -14,17 +15,20 @@ public interface ElectionMetrics {
     ElectionMetrics NONE = new ElectionMetrics() {};
 
     /**
-     * No leader is known any more, so an election begins as far as this node is concerned.
+     * Called when this node no longer knows a leader, which is when an election begins from its point of view.
      *
      * @param cause {@code start}, or the reason for the end of the last lead, as in {@link ElectionEvent#reason}: {@code
      *     silent}, {@code connection-closed}, {@code released}, {@code handed-off}, {@code quorum-lost} ...
      */
     default void electionBegan(String cause) {}
 
-    /** This node leads. */
+    /** Called when this node becomes the leader. */
     default void elected(long token) {}
 
-    /** This node does not lead any more, after {@code tenureNanos}. Exactly once for each {@link #elected}. */
+    /**
+     * Called when this node's leadership ends, after {@code tenureNanos}. Called exactly once for each {@link
+     * #elected}.
+     */
     default void revoked(RevokeReason reason, long tenureNanos) {}
 
     /**
@@ -37,7 +41,7 @@ public interface ElectionMetrics {
     /** A record of the election became durable {@code nanos} after the request. Most of that is one fsync. */
     default void recordDurable(long nanos) {}
 
-    /** A peer acknowledged a heartbeat of this leader: the round-trip time, with the peer's write if it needed one. */
+    /** Reports the round-trip time of a heartbeat of this leader, including the peer's disk write if it needed one. */
     default void echo(int peer, long nanos) {}
 
     /** The leader was heard again, after {@code count} heartbeats did not come in time. */

@@ -36,7 +36,7 @@ public sealed interface ElectionRequest {
     record HandOff(@Nullable NodeId target) implements ElectionRequest {}
 
     /**
-     * Declines {@link ElectionEvent.Kind#HAND_OFF_WANTED}.
+     * Declines the leadership transfer that {@link ElectionEvent.Kind#HAND_OFF_WANTED} has asked for.
      *
      * @param target null for nobody, which has no effect
      */
@@ -100,8 +100,8 @@ public sealed interface ElectionRequest {
     }
 
     /**
-     * Replaces the disk of this node, which is lost for good, by the new one that it runs on now. Without this request, a new
-     * disk under a known id does not vote.
+     * Declares that the old disk of this node is lost for good, and that its current, new disk replaces it. Without
+     * this request, a new disk under a known id does not vote.
      *
      * @param force whether a majority's records are enough; then a vote that only the missing nodes know of may be broken
      */

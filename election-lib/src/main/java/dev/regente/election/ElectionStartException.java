@@ -18,8 +18,8 @@ public final class ElectionStartException extends Exception {
     private static final long serialVersionUID = 1L;
 
     /**
-     * What the system says of failures that somebody must correct. In other languages than English the same failures count as
-     * temporary.
+     * The operating system's messages for failures that a person must fix. If the system's language is not English,
+     * these failures count as temporary.
      */
     private static final Set<String> PERMANENT =
             Set.of("Permission denied", "Operation not permitted", "Not a directory", "Is a directory");
@@ -46,7 +46,8 @@ public final class ElectionStartException extends Exception {
     }
 
     /**
-     * Whether a failure of a server's own ports and files may pass by itself, by the same rules as {@link #isTemporary()}.
+     * Returns whether a failure of a server's own ports or files may be temporary, by the same rules as {@link
+     * #isTemporary()}.
      *
      * @param failure an exception; its causes are examined too
      */
@@ -66,7 +67,10 @@ public final class ElectionStartException extends Exception {
         return false;
     }
 
-    /** Whether the disk is read-only, full or broken at this moment. A wrong name or permission does not pass. */
+    /**
+     * Returns whether the disk is read-only, full or failing, which may be temporary. A wrong path or permission is
+     * not temporary.
+     */
     private static boolean isDiskFailure(Throwable cause) {
         boolean readOrWriteFailed = cause.getClass() == IOException.class
                 && cause.getCause() == null

@@ -16,12 +16,12 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The known leader and the leadership of this node, for the answers of {@link Election}. Turns notices of the kernel into events and
- * callbacks. Written on the event loop, read from any thread.
+ * Tracks who leads an election, for the queries of {@link Election}, and turns the kernel's notices into events and
+ * callbacks. Written on the event loop, and read from any thread.
  */
 final class ElectionState {
     private static final long NO_TOKEN = -1;
-    private static final Leadership NOBODY = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
+    private static final Leadership NO_LEADER = new Leadership(Optional.empty(), 0, false, false, Instant.EPOCH);
 
     final Callbacks callbacks;
 
@@ -31,10 +31,13 @@ final class ElectionState {
 
     private volatile NodeId self;
     private volatile CallbackThread thread;
-    private volatile @Nullable Own ownLead;
-    private volatile Leadership leadership = NOBODY;
+    private volatile @Nullable OwnLeadership ownLead;
+    private volatile Leadership leadership = NO_LEADER;
     private volatile @Nullable String stopped;
-    /** Why this node takes no part any more, or null. It then knows no leader, whatever its kernel still publishes. */
+    /**
+     * Why this node has left the election; null while it takes part. After leaving it reports no leader, whatever its
+     * kernel still publishes.
+     */
     private volatile @Nullable String leftReason;
     /** Whether {@code close()} has returned. */
     private volatile boolean dropsCallbacks;
@@ -46,22 +49,25 @@ final class ElectionState {
     private volatile @Nullable Lead announcedLead;
 
     private long announcedNanos;
-    /** Queues {@code onRevoked} for the announced lead, without memory; null if there is none, or it was queued. */
+    /**
+     * A task that queues {@code onRevoked} for {@link #announcedLead} without allocating memory; null if no such call
+     * is pending.
+     */
     private @Nullable Runnable revokeAfterFailure;
     /** The token whose event {@code ELECTED} was published, and {@code REVOKED} was not; {@link #NO_TOKEN} if there is none. */
     private long publishedToken = NO_TOKEN;
 
     // on the callback thread
     /** The leadership whose {@code onElected} has begun, and whose {@code onRevoked} has not returned. */
-    private volatile @Nullable Lead toldLead;
+    private volatile @Nullable Lead deliveredLead;
 
-    /** Fires when the lease of {@link #toldLead} may have run out. */
+    /** Fires when the lease of {@link #deliveredLead} may have run out. */
     private LoopTimer leaseEnd;
 
-    private boolean owesRevokedEvent;
+    private boolean isRevokedEventPending;
 
     /** The leadership of this node and the matching {@link #leadership}, in one object so that both are read together. */
-    private record Own(Lead lead, Leadership leadership) {}
+    private record OwnLeadership(Lead lead, Leadership leadership) {}
 
     private record DatedExplanation(Explanation explanation, long nanos) {}
 
@@ -75,18 +81,18 @@ final class ElectionState {
 
     @Nullable
     Lead validLead() {
-        Own current = ownLead;
+        OwnLeadership current = ownLead;
         return current != null && current.lead().isValid() ? current.lead() : null;
     }
 
     /** Returns the known leader: this node exactly while {@link #validLead} returns a leadership. */
     Leadership leadership() {
-        Own current = ownLead;
+        OwnLeadership current = ownLead;
         if (current != null && current.lead().isValid()) {
             return current.leadership();
         }
         Leadership known = leadership;
-        return known.self() || hasLeft() ? NOBODY : known;
+        return known.self() || hasLeft() ? NO_LEADER : known;
     }
 
     /** Waits until a leader is known, the time is over, or the node has stopped. */
@@ -104,7 +110,7 @@ final class ElectionState {
         }
     }
 
-    /** Takes part in a new generation, whose loop has not started. */
+    /** Resets this state for a new generation. Called before that generation's event loop starts. */
     void join(NodeId number, CallbackThread callbackThread) {
         self = number;
         if (thread == null) {
@@ -112,17 +118,20 @@ final class ElectionState {
         }
         thread = callbackThread;
         ownLead = null;
-        leadership = NOBODY;
+        leadership = NO_LEADER;
         lastExplanation = null;
         stopped = null;
         leftReason = null;
     }
 
-    /** Ends the leadership and all waits at once, and queues {@code onRevoked}: all without the event loop, which the application may have blocked. */
+    /**
+     * Ends the leadership, wakes all waiting threads and queues {@code onRevoked}. Does not use the event loop,
+     * because the application may have blocked it.
+     */
     void leave(String reason) {
         synchronized (changed) {
             leftReason = leftReason == null ? reason : leftReason;
-            Own current = ownLead;
+            OwnLeadership current = ownLead;
             if (current != null) {
                 current.lead().end();
                 thread.add("onRevoked", revocation(current.lead(), RevokeReason.CLOSED));
@@ -139,14 +148,14 @@ final class ElectionState {
         return leftReason != null;
     }
 
-    /** From now on the application hears only of the end of a leadership whose beginning it has heard of. */
+    /** Drops all further callbacks, except the revocation of a leadership of which the application has been told. */
     void dropCallbacks() {
         dropsCallbacks = true;
     }
 
     /** Whether an {@code onElected} has not begun, or an {@code onRevoked} has not returned. */
     boolean isApplicationBehind() {
-        return toldLead != announcedLead;
+        return deliveredLead != announcedLead;
     }
 
     /** Why the node stopped by itself, or null. */
@@ -167,7 +176,7 @@ final class ElectionState {
         return announcedLead == lead;
     }
 
-    /** Adds the last explanation of the kernel: mostly the reason why there is no leader yet. */
+    /** Adds the kernel's most recent explanation, which usually says why there is no leader yet. */
     Explanation withLastExplanation(Explanation state, long nowNanos) {
         DatedExplanation last = lastExplanation;
         return last == null
@@ -183,7 +192,7 @@ final class ElectionState {
 
     /** Begins or extends a leadership. Returns false if the application has seen it run out, so that the kernel must end it. */
     boolean extend(long token, long untilNanos) {
-        Own current = ownLead;
+        OwnLeadership current = ownLead;
         if (current != null && current.lead().tokenOrZero() == token) {
             return current.lead().extend(untilNanos) || hasLeft();
         }
@@ -193,7 +202,8 @@ final class ElectionState {
 
     private Lead begin(long token, long untilNanos) {
         Lead lead = new Lead(token, untilNanos);
-        Own own = new Own(lead, new Leadership(Optional.of(self), token, true, false, Instant.now()));
+        OwnLeadership own =
+                new OwnLeadership(lead, new Leadership(Optional.of(self), token, true, false, Instant.now()));
         synchronized (changed) {
             if (hasLeft()) {
                 lead.end();
@@ -224,20 +234,22 @@ final class ElectionState {
     }
 
     private void elected(long token, long nanos) {
-        Own current = ownLead;
-        // kernels publish the end of a leadership first; without one it is over already
+        OwnLeadership current = ownLead;
+        // Kernels publish the expiry time of a leadership before they announce it. If there was none, the leadership
+        // has expired already.
         Lead lead = current != null && current.lead().tokenOrZero() == token ? current.lead() : begin(token, nanos);
         Runnable revoke = thread.prepare("onRevoked", revocation(lead, RevokeReason.BROKEN));
         callbacks.metrics.elected(token);
-        call("onElected", counted("onElected", () -> {
-            toldLead = lead;
+        call("onElected", countingFailures("onElected", () -> {
+            deliveredLead = lead;
             try {
                 callbacks.callElected(lead, giveUp);
             } finally {
                 leaseEnd.start(0);
             }
         }));
-        // after the call, which may find no memory: onRevoked must follow it exactly if it was queued
+        // Set these only after call(), which may run out of memory: onRevoked must follow if and only if onElected was
+        // queued.
         announcedLead = lead;
         announcedNanos = nanos;
         revokeAfterFailure = revoke;
@@ -273,7 +285,7 @@ final class ElectionState {
         if (change.leader() == null) {
             callbacks.metrics.electionBegan(change.reason());
         }
-        call("onLeaderChanged", counted("onLeaderChanged", () -> callbacks.leaderChanged.accept(now)));
+        call("onLeaderChanged", countingFailures("onLeaderChanged", () -> callbacks.leaderChanged.accept(now)));
     }
 
     void explained(Explanation explanation, long nanos) {
@@ -302,12 +314,12 @@ final class ElectionState {
 
     /** Ends the leadership at once after a failure of the node, and queues {@code onRevoked}. Allocates nothing. May be called again. */
     void suspend() {
-        Own current = ownLead;
+        OwnLeadership current = ownLead;
         if (current != null) {
             current.lead().end();
             ownLead = null;
         }
-        leadership = NOBODY;
+        leadership = NO_LEADER;
         Runnable queueCallback = revokeAfterFailure;
         revokeAfterFailure = null;
         if (queueCallback != null) {
@@ -324,7 +336,7 @@ final class ElectionState {
         suspend();
         stopped = startsAgain ? reason + "; it starts again" : reason;
         if (publishedToken != NO_TOKEN) {
-            publish(ElectionEvent.Kind.REVOKED, publishedToken, ElectionEvent.word(RevokeReason.BROKEN), nanos);
+            publish(ElectionEvent.Kind.REVOKED, publishedToken, ElectionEvent.toHyphenated(RevokeReason.BROKEN), nanos);
         }
         if (announcedLead != null) {
             callbacks.metrics.revoked(RevokeReason.BROKEN, nanos - announcedNanos);
@@ -357,11 +369,11 @@ final class ElectionState {
     }
 
     /**
-     * Queues {@code onRevoked} when the lease has run out, because the event loop may be blocked. The loop reports an earlier end, whose
-     * reason it alone knows. On the callback thread.
+     * Queues {@code onRevoked} when the lease has expired, without relying on the event loop, which may be blocked. If
+     * the leadership ends earlier, the event loop reports that with the reason. Runs on the callback thread.
      */
     private void watchLease() {
-        Lead lead = toldLead;
+        Lead lead = deliveredLead;
         if (lead == null || !lead.hasToken()) {
             return; // the level classic has no lease
         }
@@ -375,14 +387,14 @@ final class ElectionState {
 
     /** Returns a callback that calls {@code onRevoked}, unless an earlier one has done so for this lead. */
     private Runnable revocation(Lead lead, RevokeReason reason) {
-        Runnable call = counted("onRevoked", callbacks.revocation(lead, reason));
+        Runnable call = countingFailures("onRevoked", callbacks.revocation(lead, reason));
         return () -> {
-            if (toldLead == lead) {
+            if (deliveredLead == lead) {
                 try {
                     call.run();
                 } finally {
                     leaseEnd.stop();
-                    toldLead = null;
+                    deliveredLead = null;
                 }
             }
         };
@@ -395,9 +407,9 @@ final class ElectionState {
     private void publish(ElectionEvent event) {
         boolean begins = event.kind() == ElectionEvent.Kind.ELECTED;
         boolean ends = event.kind() == ElectionEvent.Kind.REVOKED;
-        thread.add("listener", counted("listener", () -> {
-            if (ends ? owesRevokedEvent : !dropsCallbacks) {
-                owesRevokedEvent = begins || (owesRevokedEvent && !ends);
+        thread.add("listener", countingFailures("listener", () -> {
+            if (ends ? isRevokedEventPending : !dropsCallbacks) {
+                isRevokedEventPending = begins || (isRevokedEventPending && !ends);
                 callbacks.listener.accept(event);
             }
         }));
@@ -406,8 +418,8 @@ final class ElectionState {
         }
     }
 
-    /** Adds the count of failures to a callback. */
-    private Runnable counted(String name, Runnable callback) {
+    /** Wraps a callback so that its exceptions are counted in the metrics. */
+    private Runnable countingFailures(String name, Runnable callback) {
         return () -> {
             try {
                 callback.run();

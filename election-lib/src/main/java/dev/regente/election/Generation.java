@@ -28,11 +28,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One life of a {@link Node}: its storage, its place in the lease store, its event loop and its kernels. It begins from the durable
- * records, as a new process would, and its fields do not change after {@link #listen}.
+ * One run of a {@link Node}, from a start to the next stop or failure: its storage, its registration in the lease
+ * store, its event loop and its kernels. It starts from the durable records, as a new process would. Its fields do not
+ * change after {@link #listen}.
  */
 final class Generation implements NodeLoop.Owner {
-    /** What a generation needs of its node. Called on the event loop. */
+    /** The callbacks from a generation to its node. Called on the event loop. */
     interface Owner {
         /** Whether another generation follows if this one fails. */
         boolean canRestart();
@@ -94,7 +95,10 @@ final class Generation implements NodeLoop.Owner {
         checkThreads = new CheckThreads("regente-" + config.self() + "-eligibility");
     }
 
-    /** Keeps the next generation from creating the data directory again: an empty one could give tokens twice. */
+    /**
+     * Throws if the data directory was deleted. The next generation must not create it again, because a node with an
+     * empty directory could issue a token twice.
+     */
     private void refuseIfDeleted() throws StorageException {
         Optional<Path> missing = storage.findDeletedFile().filter(Files::notExists);
         if (missing.isPresent()) {
@@ -196,7 +200,7 @@ final class Generation implements NodeLoop.Owner {
 
     @Override
     public void ended(boolean hasFailed) {
-        // from here on the elections belong to the next generation, whatever fails on this thread
+        // From here on the elections belong to the next generation, even if something fails on this thread.
         drivers.clear();
         checkThreads.shutDown();
         node.ended(this, hasFailed);

@@ -14,8 +14,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A relational database that confirms leaders, for up to 64 equal instances that share it: each election has a row, and its
- * holder leads. The candidates find each other there too.
+ * A lease store in a relational database, for up to 64 equal instances that share the database. Each election has a
+ * row, and the instance that holds the row leads. The candidates also discover each other through the database.
  *
  * <pre>{@code
  * Election.builder("orders").register(JdbcRegister.of(database)).onElected(...).build().start();
@@ -81,9 +81,9 @@ public final class JdbcRegister implements LeaseStore {
         return new JdbcRegister(database, newPlace, settings.address(), settings.hasPort(), settings.interval());
     }
 
-    /** Returns a lease store whose candidates give heartbeats that often, for tests. */
-    JdbcRegister withInterval(Duration betweenSigns) {
-        return new JdbcRegister(database, place, settings.address(), settings.hasPort(), betweenSigns);
+    /** Returns a lease store whose candidates renew their registration at this interval. For tests. */
+    JdbcRegister withInterval(Duration heartbeatInterval) {
+        return new JdbcRegister(database, place, settings.address(), settings.hasPort(), heartbeatInterval);
     }
 
     /** Returns the statements that create the tables of elections and of scheduled jobs, if you create your tables yourself. */
@@ -103,7 +103,7 @@ public final class JdbcRegister implements LeaseStore {
         return settings;
     }
 
-    /** Names no details of the database, which may contain a password. */
+    /** Returns a fixed text, because details of the database could contain a password. */
     @Override
     public String toString() {
         return "a database";

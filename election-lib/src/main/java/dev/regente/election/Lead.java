@@ -8,8 +8,9 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time in which this node leads with one fencing token. Thread-safe. All results are computed when a method is called: they
- * are right even directly after a pause of the process. Once any thread has seen that a leadership is over, it stays over.
+ * One period of leadership of this node, with its fencing token. Thread-safe. All results are computed when a method
+ * is called, so they are correct even directly after a pause of the process. Once any thread has seen that a
+ * leadership is over, it stays over.
  */
 public final class Lead {
     private static final long MILLI = 1_000_000L;
@@ -20,16 +21,19 @@ public final class Lead {
     /** Whether the leadership is valid, if it was created by {@link #of}; else null. */
     private final @Nullable BooleanSupplier validity;
 
-    /** Null once the leadership is over for good. */
-    private final AtomicReference<@Nullable End> end = new AtomicReference<>();
+    /** When the leadership expires; null once it is over for good. */
+    private final AtomicReference<@Nullable Expiry> end = new AtomicReference<>();
 
-    /** The latest end that this leadership has had. */
+    /** The latest expiry time that this leadership has ever had. */
     private volatile long leaseEndNanos;
 
-    /** The end by both clocks: the monotonic one may stand still while a machine is suspended. */
-    private record End(long nanos, long wallMillis) {
-        static End at(long nanos) {
-            return new End(nanos, NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI);
+    /**
+     * The expiry time on both clocks. The wall clock is needed because the monotonic clock may stand still while a
+     * machine is suspended.
+     */
+    private record Expiry(long nanos, long wallMillis) {
+        static Expiry at(long nanos) {
+            return new Expiry(nanos, NanoClock.wallMillis() + SLACK_MILLIS + (nanos - NanoClock.nanos()) / MILLI);
         }
     }
 
@@ -37,7 +41,7 @@ public final class Lead {
         this.token = token;
         this.validity = null;
         this.leaseEndNanos = untilNanos;
-        end.set(End.at(untilNanos));
+        end.set(Expiry.at(untilNanos));
     }
 
     private Lead(long token, BooleanSupplier lasts) {
@@ -91,7 +95,7 @@ public final class Lead {
         if (validity != null) {
             return validity.getAsBoolean() ? 1_000 * MILLI : 0;
         }
-        for (End known = end.get(); known != null; known = end.get()) {
+        for (Expiry known = end.get(); known != null; known = end.get()) {
             long left = known.nanos() - NanoClock.nanos();
             if (left > 0 && NanoClock.wallMillis() < known.wallMillis()) {
                 return left;
@@ -118,10 +122,10 @@ public final class Lead {
         return token;
     }
 
-    /** Moves the end. Returns false if the leadership is over for good. Called by one thread. */
+    /** Sets a new expiry time. Returns false if the leadership is over for good. Called by one thread only. */
     boolean extend(long nanos) {
-        End known = end.get();
-        boolean isMoved = known != null && end.compareAndSet(known, End.at(nanos));
+        Expiry known = end.get();
+        boolean isMoved = known != null && end.compareAndSet(known, Expiry.at(nanos));
         if (isMoved && nanos - leaseEndNanos > 0) {
             leaseEndNanos = nanos;
         }

@@ -11,14 +11,17 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** This node's part in one election, as far as it outlives a {@link Generation}. Thread-safe. */
+/**
+ * The state of one election on this node that survives restarts, that is, from one {@link Generation} to the next.
+ * Thread-safe.
+ */
 final class LocalElection {
     /** Empty for the only election of a node. */
     final String name;
 
     final List<Attachment<?>> attachments;
     final ElectionState state;
-    /** The driver in the generation that was started last. */
+    /** The driver of the most recent generation; null before the first start. */
     volatile @Nullable ElectionDriver last;
 
     private final ElectionConfig configured;
@@ -44,7 +47,8 @@ final class LocalElection {
     ElectionDriver createDriver(String kernelName, NodeId self, Store term) {
         LeaseStore store = configured.leaseStore();
         ElectionConfig config = store == null ? configured : configured.numbered(self);
-        ElectionDriver.Parts parts = new ElectionDriver.Parts(kernelName, config, state, attachments, term);
+        ElectionDriver.Dependencies parts =
+                new ElectionDriver.Dependencies(kernelName, config, state, attachments, term);
         Algorithm algorithm = config.algorithm();
         if (store != null) {
             long renewalNanos = store.renewalInterval(config.lease()).toNanos();

@@ -35,7 +35,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
 
     private List<String> warnings = List.of();
 
-    MajorityDriver(Parts parts, ElectionKernel kernel) {
+    MajorityDriver(Dependencies parts, ElectionKernel kernel) {
         super(parts, kernel, kernel::explainState, kernel);
         this.kernel = kernel;
     }
@@ -45,10 +45,11 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     void started() {
         super.started();
-        // the last process may have ended after the election had stored its return, and before an attached kernel had
+        // The previous process may have crashed after the election recorded that the disk is a copy, but before an
+        // attached kernel recorded it.
         loop().run(() -> {
             if (kernel.record().disk().returned()) {
-                attachments.forEach(Attachment::passReturn);
+                attachments.forEach(Attachment::notifyRestoredFromCopy);
             }
         });
     }
@@ -83,10 +84,10 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
                             + " It cannot vote until it has heard from all other voters. If a clone of this node is running, stop one of the two",
                     config.self(),
                     explanation.detail("toldBy").orElse(""));
-            attachments.forEach(Attachment::passReturn);
+            attachments.forEach(Attachment::notifyRestoredFromCopy);
             if (!attachments.isEmpty()) {
-                // the new boot number would overtake their queued messages, which peers would then take for those of
-                // the returned node
+                // Drop the queued messages of the attached kernels. The new boot number would overtake them, and peers
+                // would then treat them as messages sent after the restore.
                 loop().reconnect("this node reconnects, because its data may be an old copy");
             }
         }
@@ -128,7 +129,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
     @Override
     void acceptMemberChanges() {
         memberService = new MemberService(config.self(), kernel, loop(), state.callbacks.memberRights, this);
-        config.data().ifPresent(any -> loop().callAllPeers());
+        config.data().ifPresent(any -> loop().dialAllPeers());
     }
 
     @Override
@@ -155,7 +156,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         }
     }
 
-    /** Passes the members that the kernel has from now on to the network and the attached kernels. */
+    /** Passes the new list of members to the network and the attached kernels. */
     private void membersChanged(ElectionNotice.MembersChanged change) {
         NodeId self = config.self();
         Configuration configuration = change.configuration();
@@ -171,7 +172,7 @@ final class MajorityDriver extends ElectionDriver implements MemberService.Host 
         }
         loop().changeMembers(roster, peers, isMember);
         changed = configuration;
-        attachments.forEach(attachment -> attachment.passMembers(roster, change.isFirstDisk()));
+        attachments.forEach(attachment -> attachment.notifyMembersChanged(roster, change.isFirstDisk()));
     }
 
     /** The members that this node knows, without their addresses. */

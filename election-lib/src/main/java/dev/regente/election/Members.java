@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Shows and changes the members of a running cluster, from any machine that has its key or a certificate. A change goes on in steps, which the
- * leader takes; who waits for it may stop and call again. Each call may take seconds.
+ * Lists and changes the members of a running cluster, from any machine that has its key or a certificate. The leader
+ * carries out a change in steps, so a caller may stop waiting and repeat the call later. Each call may take seconds.
  *
  * <pre>{@code
  * Members members = election.members();
@@ -57,10 +57,10 @@ public final class Members {
         }
     }
 
-    /** @param node whose credentials are shown */
+    /** @param node the node whose credentials are used to authenticate */
     Members(ElectionConfig config, NodeId node) {
         Optional<CredentialSource> credentials =
-                new NetworkSettings(config).credentials().map(source -> new Own(source, node));
+                new NetworkSettings(config).credentials().map(source -> new NodeCredentials(source, node));
         client = new MemberClient(
                 config.addresses(),
                 (asked, address, question) -> AdminRequest.ask(network(config, credentials, asked, address), question));
@@ -89,8 +89,8 @@ public final class Members {
                 MeshConfig.Times.forRoundTrip(config.timeout().toNanos()));
     }
 
-    /** The credentials of a node, for somebody who asks in its place. */
-    private record Own(CredentialSource source, NodeId node) implements CredentialSource {
+    /** Loads the credentials of a node for an admin client that authenticates as that node. */
+    private record NodeCredentials(CredentialSource source, NodeId node) implements CredentialSource {
         @Override
         public boolean encrypts() {
             return source.encrypts();
@@ -125,7 +125,7 @@ public final class Members {
 
     /** Returns the members as the leader knows them; without a leader, as the first member that answers does. */
     public List<Member> list() throws RefusedException, InterruptedException {
-        return ((MemberAnswer.Listing) unlessRefused(client.list()))
+        return ((MemberAnswer.Listing) throwIfRefused(client.list()))
                 .members().stream()
                         .map(each -> new Member(
                                 each.id().number(), Role.valueOf(each.role().name()), each.address(), each.state()))
@@ -133,8 +133,9 @@ public final class Members {
     }
 
     /**
-     * Returns these members for changes that are otherwise refused: after which no majority of the voters would answer, or which give a
-     * vote to a new disk under a number that had another one. A cluster without a majority has no leader, and cannot undo the change.
+     * Returns a variant that forces two kinds of changes which are otherwise refused: those after which no majority of
+     * the voters would be reachable, and those that give a vote to a new disk under a number that had another disk. A
+     * cluster without a majority has no leader, and cannot undo the change.
      */
     public Members forced() {
         return new Members(client, true);
@@ -143,23 +144,27 @@ public final class Members {
     /**
      * Adds a node with a new number. It observes until it is connected, then it gets a vote. Returns when a majority has stored that.
      *
-     * @param progress gets what the change waits for, whenever that is something else
+     * @param progress is told what the change is waiting for, whenever that changes
      */
     public void add(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
-        unlessRefused(client.change(new MemberRequest.Add(NodeId.of(id), address, Roster.Role.VOTER, force), progress));
+        throwIfRefused(
+                client.change(new MemberRequest.Add(NodeId.of(id), address, Roster.Role.VOTER, force), progress));
     }
 
-    /** Removes a node. One that leads transfers the leadership first. Returns when a majority has stored that. */
+    /**
+     * Removes a node. If it is the leader, it transfers leadership first. Returns when a majority has stored the
+     * change.
+     */
     public void remove(int id, Consumer<String> progress) throws RefusedException, InterruptedException {
-        unlessRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));
+        throwIfRefused(client.change(new MemberRequest.Remove(NodeId.of(id), force), progress));
     }
 
     /** Tells the others the new address of a node that has kept its disk. Returns when a majority has stored that. */
     public void move(int id, String address, Consumer<String> progress) throws RefusedException, InterruptedException {
-        unlessRefused(client.change(new MemberRequest.Move(NodeId.of(id), address), progress));
+        throwIfRefused(client.change(new MemberRequest.Move(NodeId.of(id), address), progress));
     }
 
-    private static MemberAnswer unlessRefused(MemberAnswer answer) throws RefusedException {
+    private static MemberAnswer throwIfRefused(MemberAnswer answer) throws RefusedException {
         if (answer instanceof MemberAnswer.Refused refused) {
             throw new RefusedException(refused.reason());
         }

@@ -113,7 +113,8 @@ final class NamedElectionsNode<E> extends Node {
             election.state.leave("closed");
             ElectionDriver driver = election.driver();
             List<ElectionDriver> running = started().drivers;
-            // under the monitor: else the loop could open a new election of this name before it closes this one
+            // Do this under the monitor. Otherwise the event loop could open a new election with this name before it
+            // closes this one.
             left = driver.close(() -> running.remove(driver));
         }
         await(left);

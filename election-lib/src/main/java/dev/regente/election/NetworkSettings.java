@@ -15,7 +15,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Derives from the configuration of a node how it connects to its peers, and what it tells them. */
+/**
+ * Derives the network settings of a node from its {@link ElectionConfig}: how it connects to its peers, and what it
+ * tells them about itself.
+ */
 record NetworkSettings(ElectionConfig config) {
     /**
      * Returns the configuration of this node's network.
@@ -58,8 +61,8 @@ record NetworkSettings(ElectionConfig config) {
         } else {
             facts.put("voters", ElectionConfig.numbers(config.roster().voters()));
         }
-        facts.put("safety", ElectionEvent.word(config.safety()));
-        facts.put("algorithm", ElectionEvent.word(config.algorithm()));
+        facts.put("safety", ElectionEvent.toHyphenated(config.safety()));
+        facts.put("algorithm", ElectionEvent.toHyphenated(config.algorithm()));
         if (config.safety() == Safety.LEASED) {
             facts.put("lease", Durations.text(config.lease()));
             facts.put("clock drift", config.driftPpm() + " ppm");

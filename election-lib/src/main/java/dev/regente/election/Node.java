@@ -37,10 +37,13 @@ import org.jspecify.annotations.Nullable;
  */
 abstract class Node implements Generation.Owner {
     private static final Log LOG = Log.of(Node.class);
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    private static final long LONGEST_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** After this time in one callback, a node whose application has missed a change of the leadership counts as dead. */
-    private static final long LOST_MILLIS = 60_000;
+    private static final long FIRST_RESTART_DELAY_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long MAX_RESTART_DELAY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /**
+     * A node counts as dead if one callback has run this long and the application has therefore missed a change of
+     * leadership.
+     */
+    private static final long STUCK_CALLBACK_MILLIS = 60_000;
 
     private enum State {
         NEW,
@@ -51,12 +54,12 @@ abstract class Node implements Generation.Owner {
         RECOVERING,
         /** The generation has ended by itself, and none follows. */
         HALTED,
-        /** The thread that works for the generation releases what it holds, and then sets {@link #STOPPED}. */
+        /** The generation is releasing its resources. Its thread then sets {@link #STOPPED}. */
         STOPPING,
         STOPPED
     }
 
-    /** Outlives the generations, so that callbacks stay in order across a restart. */
+    /** The callback thread. All generations share it, so that callbacks stay in order across a restart. */
     private final CallbackThread callbacks = new CallbackThread();
 
     private final ElectionConfig configured;
@@ -123,7 +126,7 @@ abstract class Node implements Generation.Owner {
             return Explanation.of(generation == null && !closed ? Explanation.NOT_STARTED : Explanation.STOPPED);
         }
         Explanation known = answer.orElse(Explanation.of(Explanation.DOES_NOT_ANSWER));
-        boolean isLost = callbacks.stuckMillis() > LOST_MILLIS
+        boolean isLost = callbacks.stuckMillis() > STUCK_CALLBACK_MILLIS
                 && concerned.stream().anyMatch(each -> each.state.isApplicationBehind());
         return callbacks
                 .whyStuck()
@@ -152,7 +155,7 @@ abstract class Node implements Generation.Owner {
             runs = launch(false);
         } finally {
             if (!runs) {
-                settle(before);
+                enterIdleState(before);
             }
         }
         if (!runs) {
@@ -228,7 +231,7 @@ abstract class Node implements Generation.Owner {
         synchronized (this) {
             if (generation == ended) {
                 elections().forEach(each -> each.state.leave("stopped"));
-                settle(State.HALTED);
+                enterIdleState(State.HALTED);
             }
         }
     }
@@ -240,9 +243,9 @@ abstract class Node implements Generation.Owner {
         }
         state = State.RECOVERING;
         long now = NanoClock.nanos();
-        long pause = now - startedNanos > LONGEST_PAUSE_NANOS ? 0 : pauseNanos;
+        long pause = now - startedNanos > MAX_RESTART_DELAY_NANOS ? 0 : pauseNanos;
         startedNanos = now + pause;
-        pauseNanos = Math.min(LONGEST_PAUSE_NANOS, Math.max(FIRST_PAUSE_NANOS, 2 * pause));
+        pauseNanos = Math.min(MAX_RESTART_DELAY_NANOS, Math.max(FIRST_RESTART_DELAY_NANOS, 2 * pause));
         if (pause > 0) {
             LOG.warn(
                     "{} has failed repeatedly, and will restart in {}",
@@ -253,14 +256,14 @@ abstract class Node implements Generation.Owner {
             try {
                 TimeUnit.NANOSECONDS.timedWait(this, left);
             } catch (InterruptedException e) {
-                // only stop() ends the wait: nobody else would start the node
+                // Ignore the interrupt: only stop() may end the wait, because no other thread would restart the node.
             }
         }
         return state == State.RECOVERING;
     }
 
-    /** Enters a state in which nothing runs: this one, unless the node is being stopped. */
-    private synchronized void settle(State idle) {
+    /** Enters the given idle state, or {@link State#STOPPED} if the node is being stopped. */
+    private synchronized void enterIdleState(State idle) {
         callbacks.stop();
         state = state == State.STOPPING ? State.STOPPED : idle;
         stopped.complete(null);
@@ -320,7 +323,10 @@ abstract class Node implements Generation.Owner {
         }
     }
 
-    /** Metrics, traces and attachments are called on the event loop, which cannot wait for itself. */
+    /**
+     * Returns whether the caller runs on the event loop, as metrics, traces and attachments do. Such a caller must not
+     * wait for the loop.
+     */
     private synchronized boolean isOnLoop() {
         Generation last = generation;
         return last != null && last.loop.inLoop();

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The nodes that a builder was given, in their order. Parses the text of {@link ElectionBuilder#peers(String)}. */
+/**
+ * The list of nodes that was given to an {@link ElectionBuilder}, in its order. Parses the text of {@link
+ * ElectionBuilder#peers(String)}.
+ */
 final class PeerSettings {
     private static final int MAX_NODES = 64;
 

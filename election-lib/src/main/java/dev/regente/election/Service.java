@@ -32,7 +32,7 @@ public record Service(String address, Map<String, String> labels) {
         }
     }
 
-    /** Returns the text for other nodes. Older versions ignore it. */
+    /** Returns the encoded form that is sent to other nodes. Older versions ignore it. */
     String text() {
         return text(address, labels);
     }

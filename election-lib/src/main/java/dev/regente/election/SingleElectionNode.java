@@ -62,7 +62,7 @@ final class SingleElectionNode extends Node {
         next.loop.start(driver::started);
     }
 
-    /** The election takes its node along. */
+    /** Closes the whole node, because this is its only election. */
     @Override
     void close(LocalElection only) {
         close();

@@ -33,7 +33,7 @@ public final class Spread {
         return rank;
     }
 
-    /** Returns a rank that orders nodes as the other method does, if nobody knows all of them. */
+    /** Returns a priority that orders nodes in the same way, for a lease store, where the set of nodes is not known. */
     static int priority(String name, int node) {
         return (int) (score(name, node) >>> 33);
     }

@@ -27,9 +27,9 @@ final class WarmUp {
     private static final Log LOG = Log.of(WarmUp.class);
     private static final int NODES = 3;
     private static final Duration AUTOMATIC = Duration.ofMillis(150);
-    /** The longest wait for the first leader, and of a caller in addition to the time that it gave. */
+    /** How long to wait for the first leader, and how much longer than requested a caller may have to wait. */
     private static final long GRACE_MILLIS = 2_000;
-    /** Once is enough for a process. */
+    /** Whether a warm-up has begun in this process, which needs only one. */
     private static final AtomicBoolean BEGUN = new AtomicBoolean();
 
     private final long nanos;

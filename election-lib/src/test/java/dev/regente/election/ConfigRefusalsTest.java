@@ -96,7 +96,9 @@ class ConfigRefusalsTest {
                 row(
                         "this node needs a data directory: data(...), or volatileData() to store no votes, as in a test",
                         b -> Election.builder("orders").node(1).peers(PEERS)),
-                row("a node has a data directory or is volatile, not both: remove one of the two settings", b -> b.data(Path.of("data"))),
+                row(
+                        "a node has a data directory or is volatile, not both: remove one of the two settings",
+                        b -> b.data(Path.of("data"))),
                 row(
                         "the path of the data directory is empty: is a shell variable unset?",
                         b -> Election.builder("orders").node(1).peers(PEERS).data(Path.of(""))),
@@ -156,11 +158,15 @@ class ConfigRefusalsTest {
     @Test
     void questionableConfigurationIsAllowedWithAdvice() {
         assertThat(advice("1=a:1,2=b:1,3=c:1")).isEmpty();
-        assertThat(advice("1=a:1")).containsExactly("the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
+        assertThat(advice("1=a:1"))
+                .containsExactly(
+                        "the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
         assertThat(advice("1=a:1,2=b:1"))
-                .containsExactly("a cluster of 2 voters stops when either of them fails: add a third, which may be a witness");
+                .containsExactly(
+                        "a cluster of 2 voters stops when either of them fails: add a third, which may be a witness");
         assertThat(advice("1=a:1,2=b:1,3=c:1,4=d:1"))
-                .containsExactly("4 voters tolerate only 1 failure, the same as 3 voters: add a voter, or make one an observer");
+                .containsExactly(
+                        "4 voters tolerate only 1 failure, the same as 3 voters: add a voter, or make one an observer");
         assertThat(advice("1=a:1,2=b:1,3=c:1/witness,4=d:1/observer")).isEmpty();
         assertThat(advice("1=a:1,2=a:2,3=a:3,4=a:4,5=a:5,6=a:6,7=a:7,8=a:8,9=a:9,10=a:10"))
                 .containsExactly(

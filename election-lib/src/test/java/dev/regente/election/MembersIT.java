@@ -320,7 +320,8 @@ class MembersIT {
                         .start());
         awaitLeader();
         Members wrong = Election.builder("mail").peers("1=" + address(1)).members();
-        assertThatThrownBy(wrong::list).hasMessageContaining("belongs to the cluster 'mail', but n1 belongs to 'orders'");
+        assertThatThrownBy(wrong::list)
+                .hasMessageContaining("belongs to the cluster 'mail', but n1 belongs to 'orders'");
         assertThatThrownBy(() -> wrong.remove(1, steps::add)).hasMessageContaining("'orders'");
         Members right = Election.builder("orders").peers("1=" + address(1)).members();
         assertThat(voters(right)).containsExactly(1);

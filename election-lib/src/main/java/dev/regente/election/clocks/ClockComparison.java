@@ -47,21 +47,22 @@ public record ClockComparison(NodeId self, boolean agreed, Map<NodeId, Duration>
         List<Long> sorted =
                 all.values().stream().map(Reading::aheadMillis).sorted().toList();
         long median = sorted.get((sorted.size() - 1) / 2);
-        boolean agreed = all.size() > 1 && 2 * far(all, median, tolerance).size() < all.size();
+        boolean agreed =
+                all.size() > 1 && 2 * findOutliers(all, median, tolerance).size() < all.size();
         long reference = agreed ? median : 0;
         Map<NodeId, Duration> offsets = new TreeMap<>();
         all.forEach((node, clock) -> offsets.put(node, Duration.ofMillis(clock.aheadMillis() - reference)));
-        return new ClockComparison(self, agreed, offsets, far(all, reference, tolerance));
+        return new ClockComparison(self, agreed, offsets, findOutliers(all, reference, tolerance));
     }
 
-    private static Set<NodeId> far(Map<NodeId, Reading> clocks, long reference, Duration tolerance) {
-        Set<NodeId> far = new TreeSet<>();
+    private static Set<NodeId> findOutliers(Map<NodeId, Reading> clocks, long reference, Duration tolerance) {
+        Set<NodeId> outliers = new TreeSet<>();
         clocks.forEach((node, clock) -> {
             if (Math.abs(clock.aheadMillis() - reference) > tolerance.toMillis() + clock.errorMillis()) {
-                far.add(node);
+                outliers.add(node);
             }
         });
-        return far;
+        return outliers;
     }
 
     /** Returns how far the clock of this node is ahead of the cluster's time; empty if that is not known. */

@@ -13,14 +13,14 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.Executor;
 
 /**
- * Calls one eligibility check periodically while it has followers, and notifies them when its answer changes. For the event
- * loop only; the check itself runs on another thread, and the loop does not wait for it.
+ * Calls one eligibility check periodically while it has listeners, and notifies them when the result changes. Used on
+ * the event loop only; the check itself runs on another thread, and the loop does not wait for it.
  */
 public final class EligibilityWatch {
     private static final Log LOG = Log.of(EligibilityWatch.class).queued();
     private static final Objection NOT_YET = new Objection("its eligibility check has not answered yet", false);
 
-    /** For a failure that cannot be described, mostly for lack of memory. */
+    /** The result for an exception that cannot be described, usually for lack of memory. */
     private static final Objection FAILED = new Objection("its eligibility check failed", true);
 
     private final String name;
@@ -29,7 +29,7 @@ public final class EligibilityWatch {
     private final Executor loop;
     private final LoopTimer nextCall;
     private final LoopTimer timeout;
-    private final Set<Runnable> followers = new LinkedHashSet<>();
+    private final Set<Runnable> listeners = new LinkedHashSet<>();
     private Objection answer = NOT_YET;
     private Objection logged = Objection.NONE;
 
@@ -55,7 +55,7 @@ public final class EligibilityWatch {
     }
 
     /**
-     * Creates a watch without followers.
+     * Creates a watch that has no listeners yet.
      *
      * @param name of the node or election, for the log
      * @param threads where the check runs
@@ -75,20 +75,20 @@ public final class EligibilityWatch {
         return answer;
     }
 
-    /** Adds a follower, which runs when the answer changes. The first one starts the calls. */
-    void addFollower(Runnable follower) {
-        boolean first = followers.isEmpty();
-        followers.add(follower);
+    /** Adds a listener, which runs when the result changes. The first listener starts the periodic calls. */
+    void addListener(Runnable listener) {
+        boolean first = listeners.isEmpty();
+        listeners.add(listener);
         if (first) {
             answer = NOT_YET;
             callCheck();
         }
     }
 
-    /** Removes a follower. Without followers there are no calls. */
-    void removeFollower(Runnable follower) {
-        followers.remove(follower);
-        if (followers.isEmpty()) {
+    /** Removes a listener. The calls stop when none is left. */
+    void removeListener(Runnable listener) {
+        listeners.remove(listener);
+        if (listeners.isEmpty()) {
             nextCall.stop();
             timeout.stop();
         }
@@ -131,7 +131,7 @@ public final class EligibilityWatch {
 
     private void handleAnswer(Objection found) {
         isCallPending = false;
-        if (!followers.isEmpty()) {
+        if (!listeners.isEmpty()) {
             timeout.stop();
             nextCall.start(check.every().toNanos());
             publish(found);
@@ -151,7 +151,7 @@ public final class EligibilityWatch {
         log(found);
         if (!found.equals(answer)) {
             answer = found;
-            List.copyOf(followers).forEach(Runnable::run);
+            List.copyOf(listeners).forEach(Runnable::run);
         }
     }
 

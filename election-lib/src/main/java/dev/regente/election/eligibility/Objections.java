@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * All objections to this node as the leader of one election, from requests of the application and from its checks. One is
- * enough. For the event loop only.
+ * Combines all reasons why this node should not lead one election, from the application's requests and from its
+ * eligibility checks. A single objection makes the node ineligible. Used on the event loop only.
  */
 public final class Objections {
     private final List<EligibilityWatch> checks;
@@ -29,14 +29,14 @@ public final class Objections {
         this.election = election;
     }
 
-    /** Takes over what the application has requested from the objections of a node that has failed. */
+    /** Keeps the application's last eligibility request when the node restarts after a failure. */
     public void continueAfter(Objections failed) {
         requested = failed.requested;
     }
 
     /** Starts the checks. The node is no candidate before they have answered. */
     public void start() {
-        checks.forEach(check -> check.addFollower(listener));
+        checks.forEach(check -> check.addListener(listener));
         if (!checks.isEmpty() || !requested.eligible()) {
             changed();
         }
@@ -44,7 +44,7 @@ public final class Objections {
 
     /** Stops the checks. */
     public void stop() {
-        checks.forEach(check -> check.removeFollower(listener));
+        checks.forEach(check -> check.removeListener(listener));
     }
 
     /** Combines a request of the application with the checks' answers. */

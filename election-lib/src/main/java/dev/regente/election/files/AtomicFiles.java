@@ -17,7 +17,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.locks.LockSupport;
 
-/** Replaces files atomically and makes new names durable, if the system can do that. */
+/**
+ * Helpers to create directories, replace files atomically, and make directory entries durable where the system
+ * supports that.
+ */
 public final class AtomicFiles {
     private static final Log LOG = Log.of(AtomicFiles.class);
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
@@ -102,9 +105,9 @@ public final class AtomicFiles {
     }
 
     /**
-     * Makes new names in a directory durable. Not every system can do this: Windows cannot open directories and stores names with
-     * their files, and shared folders of virtual machines refuse. The first call finds out; a failure after a success is a failure
-     * of the disk.
+     * Calls fsync on a directory, so that newly created or renamed files survive a power failure. Not every system
+     * supports that: Windows cannot open directories (and does not need to), and shared folders of virtual machines
+     * refuse. The first call finds out; a failure after an earlier success is a disk failure.
      */
     public static void makeDurable(Path directory) throws IOException {
         Boolean forceable = FORCEABLE.get(directory);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.zip.CRC32C;
 
-/** Complete reads and writes at a position of a file, and checksums. */
+/** Helpers that read and write whole buffers at a position of a file, and compute checksums. */
 public final class FileBytes {
     private static final Log LOG = Log.of(FileBytes.class);
 

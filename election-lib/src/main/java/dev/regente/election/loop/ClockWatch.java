@@ -4,8 +4,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Checks before each event whether the monotonic clock was stopped. Cheap: reads the uptime only once a second, or when the wall
- * clock is not where it should be. Not thread-safe.
+ * Detects before each event whether the monotonic clock has stood still, as it does while a machine is suspended. To
+ * stay cheap, it reads the uptime only once a second, or when the wall clock has jumped. Not thread-safe.
  */
 public final class ClockWatch {
     private static final long MILLI = 1_000_000L;

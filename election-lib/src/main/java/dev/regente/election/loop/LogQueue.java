@@ -18,7 +18,10 @@ public final class LogQueue {
     private static final long FLUSH_MILLIS = 1_000;
     private static final long NO_MEMORY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** Running it reports the gap after it: a lambda for that would need memory on the writer's thread. */
+    /**
+     * A queued log line. Its {@code run} method reports how many lines were dropped after it; a lambda for that would
+     * need memory on the writer's thread.
+     */
     private final class Line implements Runnable {
         private final Runnable write;
         private final CompletableFuture<Void> written = new CompletableFuture<>();
@@ -95,7 +98,10 @@ public final class LogQueue {
         return lines.peek();
     }
 
-    /** Returns false after a failure, which cannot be logged: of an appender, of a thread's start, or of a hook while the JVM exits. */
+    /**
+     * Runs a task, and returns false if it throws. Such a failure cannot be logged: it comes from an appender, from
+     * starting a thread, or from a shutdown hook while the JVM exits.
+     */
     private static boolean attempt(long noMemoryNanos, Runnable task) {
         try {
             SupervisedThread.insist(noMemoryNanos, task);

@@ -4,7 +4,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * A daemon thread that nothing ends unnoticed: neither an exception nor an {@link Error} of its work, such as an {@code OutOfMemoryError}.
+ * A daemon thread that survives every exception and {@link Error} of its work, including {@code OutOfMemoryError}, and
+ * reports each to a handler.
  *
  * <p>The work is a step that is repeated until it returns false. Whatever a step throws is passed to a handler. The handler may
  * fail too, mostly because there is still no memory; it is then called again until it returns. So it must be able to continue what
@@ -15,7 +16,7 @@ public final class SupervisedThread {
     private static final Log LOG = Log.of("dev.regente.election.loop.LastingThread");
 
     private static final long PAUSE_NANOS = 10_000_000L;
-    /** With the pause after each, a line a minute. */
+    /** Only one in this many failures is logged. With the pause after each failure, that is one line a minute. */
     private static final int FAILURES_PER_LINE = 6_000;
 
     /** The work of a thread. */
@@ -25,8 +26,8 @@ public final class SupervisedThread {
         boolean next() throws Throwable;
     }
 
-    private static final class Marked extends Thread {
-        Marked(Runnable work, String name) {
+    private static final class MarkerThread extends Thread {
+        MarkerThread(Runnable work, String name) {
             super(work, name);
         }
     }
@@ -43,7 +44,7 @@ public final class SupervisedThread {
     public SupervisedThread(String name, Step step, Consumer<Throwable> onFailure) {
         this.step = step;
         this.onFailure = onFailure;
-        this.thread = new Marked(this::run, name);
+        this.thread = new MarkerThread(this::run, name);
         thread.setDaemon(true);
     }
 
@@ -59,7 +60,7 @@ public final class SupervisedThread {
 
     /** Whether the caller runs on any thread of this class. */
     static boolean isAnyCurrent() {
-        return Thread.currentThread() instanceof Marked;
+        return Thread.currentThread() instanceof MarkerThread;
     }
 
     /** Ends the pause of a step that waits with {@link LockSupport#park()}. Thread-safe, and allocates nothing. */
@@ -81,19 +82,20 @@ public final class SupervisedThread {
     private void run() {
         Throwable failure = null;
         int failuresInARow = 0;
-        boolean lasts = true;
-        while (lasts) {
+        boolean continues = true;
+        while (continues) {
             try {
                 if (failure != null) {
                     onFailure.accept(failure);
                     failure = null;
                 }
-                lasts = step.next();
+                continues = step.next();
                 failuresInARow = 0;
             } catch (Throwable e) {
                 failure = failure == null ? e : failure;
                 if (!(e instanceof OutOfMemoryError) && failuresInARow % FAILURES_PER_LINE == 1) {
-                    // the handler itself fails: for a lack of memory it only waits, but this may last for ever
+                    // The handler itself keeps failing. A lack of memory may pass, but any other failure may last
+                    // forever, so log it.
                     logHandlerFailure(e);
                 }
                 pause(failuresInARow++);
@@ -110,8 +112,8 @@ public final class SupervisedThread {
     }
 
     /**
-     * Calls a task on the present thread, and again for as long as there is no memory for it. For what must not be left out, such as
-     * an answer for which somebody waits.
+     * Runs a task on the calling thread, and retries it after each {@code OutOfMemoryError}. Use it for work that must
+     * not be skipped, such as delivering a result that another thread waits for.
      *
      * @param longestNanos passes on the error after this time
      */
@@ -131,8 +133,8 @@ public final class SupervisedThread {
     }
 
     /**
-     * Writes to the log. A logger that fails must not end what works otherwise, so its exceptions are dropped; only a lack of memory
-     * is passed on, because it passes.
+     * Runs a logging call and ignores its exceptions, so that a broken logger cannot stop working code. Only an {@code
+     * OutOfMemoryError} is thrown, because a retry may succeed.
      */
     public static void log(Runnable line) {
         try {

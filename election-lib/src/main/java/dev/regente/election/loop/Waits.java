@@ -6,7 +6,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Bounded waits for other threads, any of which the application may block. */
+/**
+ * Helpers for starting daemon threads, and for waiting with a time limit, because the application may have blocked any
+ * thread.
+ */
 public final class Waits {
     /** The longest wait for an event loop, a disk or a callback. */
     public static final long LIMIT_MILLIS = 5_000;
@@ -14,8 +17,9 @@ public final class Waits {
     private Waits() {}
 
     /**
-     * Returns false after the timeout. An interrupt does not end the wait, but stays set: most likely the process is about to exit, and
-     * without this node's last messages the others would have to wait for its lease to expire.
+     * Waits for a future, and returns false if it fails or the time runs out. An interrupt does not end the wait, but
+     * the interrupt flag is kept. An interrupted process is probably about to exit, and without this node's last
+     * messages the others would have to wait for its lease to expire.
      */
     public static boolean await(Future<?> future, long millis) {
         long end = NanoClock.nanos() + TimeUnit.MILLISECONDS.toNanos(millis);

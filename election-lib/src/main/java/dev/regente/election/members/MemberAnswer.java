@@ -23,7 +23,7 @@ public sealed interface MemberAnswer {
     /** Another node leads: ask that one. */
     record Redirect(NodeId leader, String address) implements MemberAnswer {}
 
-    /** The node is no member, and knows these. */
+    /** The answering node is not a member. It returns the addresses of the members that it knows. */
     record Outside(Map<NodeId, String> addresses) implements MemberAnswer {}
 
     /**
@@ -47,9 +47,9 @@ public sealed interface MemberAnswer {
      * @param state whether it leads and is connected, in a few words
      */
     record Line(NodeId id, Roster.Role role, String address, String state) {
-        /** Begins the state of the leader. */
+        /** The prefix of the leader's state. */
         static final String LEADS = "leads, ";
-        /** The state of a node that answers, and takes no part any more. */
+        /** The state of a node that still answers requests, but has left the election because its disk is stale. */
         static final String STALE = "answers, but its disk is stale";
     }
 }

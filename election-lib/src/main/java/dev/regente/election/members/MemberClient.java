@@ -22,7 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the leader of a cluster and asks it about the members. Each call blocks, and may take seconds. Not thread-safe. */
+/**
+ * The admin client for membership: finds the leader of a cluster, and asks it to list or change the members. Each call
+ * blocks, and may take seconds. Not thread-safe.
+ */
 public final class MemberClient {
     private static final long PAUSE_NANOS = 100_000_000;
 
@@ -62,11 +65,11 @@ public final class MemberClient {
         Listing best = null;
         while (!nodes.isEmpty()) {
             NodeId node = nodes.remove();
-            if (asked.contains(place(node)) && given.containsKey(node)) {
+            if (asked.contains(describeNode(node)) && given.containsKey(node)) {
                 // the address that the members have stored may be older than the given one
                 addresses.put(node, given.get(node));
             }
-            String place = place(node);
+            String place = describeNode(node);
             if (!asked.add(place)) {
                 continue;
             }
@@ -92,11 +95,14 @@ public final class MemberClient {
         return best == null ? new Refused("no node answers" + problems) : best;
     }
 
-    private String place(NodeId node) {
+    private String describeNode(NodeId node) {
         return node + " at " + addresses.get(node);
     }
 
-    /** Queues the members that a node has named, its leader first: the node knows best where that one is. */
+    /**
+     * Queues the members that a node has listed. Its leader goes first, with the address that this node reports for
+     * it.
+     */
     private void queueMembers(Listing listing, Deque<NodeId> nodes) {
         for (Line each : listing.members()) {
             if (listing.leader().equals(Optional.of(each.id()))) {
@@ -112,10 +118,10 @@ public final class MemberClient {
     /**
      * Asks the leader for a change until it is {@link Done} or {@link Refused}.
      *
-     * @param progress gets what the change waits for, whenever that is something else
+     * @param progress is told what the change is waiting for, whenever that changes
      */
     public MemberAnswer change(MemberRequest.Change request, Consumer<String> progress) throws InterruptedException {
-        String said = "";
+        String lastReported = "";
         boolean knowsLeader = false;
         while (true) {
             MemberAnswer found = knowsLeader ? null : list();
@@ -133,17 +139,18 @@ public final class MemberClient {
                 return answer;
             }
             knowsLeader = lastLeader != null && answer instanceof Wait && !answer.equals(Wait.NO_LEADER);
-            if (answer instanceof Wait wait && !wait.reason().equals(said)) {
-                said = wait.reason();
-                progress.accept(said);
+            if (answer instanceof Wait wait && !wait.reason().equals(lastReported)) {
+                lastReported = wait.reason();
+                progress.accept(lastReported);
             }
             pause();
         }
     }
 
     /**
-     * Whether the new node says that it is stale, or the only voter, which becomes stale when it meets the cluster (R15). The leader sees
-     * only that it is connected, and would count on its vote. False if it does not answer: it may start later, or behind a firewall.
+     * Returns whether the new node could never vote: its disk is stale, or it is the only voter of its own cluster,
+     * which makes it stale when it meets this cluster (rule R15). The leader cannot see that, and would count on its
+     * vote. Returns false if the node does not answer, because it may start later or be behind a firewall.
      */
     private boolean cannotJoin(MemberRequest.Add add) throws InterruptedException {
         if (lastLeader == null || lastLeader.equals(add.id())) {
@@ -180,7 +187,10 @@ public final class MemberClient {
         return answer;
     }
 
-    /** A node that does not answer is no reason to give up: it may have failed, and another one may lead next. */
+    /**
+     * Sends a request to one node. If it does not answer, returns {@link Wait}, because the node may have failed and
+     * another may lead next.
+     */
     private MemberAnswer ask(NodeId node, MemberRequest request) throws InterruptedException {
         try {
             return MemberCodec.decodeAnswer(transport.ask(node, addresses.get(node), MemberCodec.encode(request)));

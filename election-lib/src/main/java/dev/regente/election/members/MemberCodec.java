@@ -21,11 +21,11 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The texts of requests and answers, as {@code docs/internals/protocol/wire-format.md} lists them. Decoding throws {@link IllegalArgumentException}
- * with a message for the operator.
+ * Encodes and decodes membership requests and answers as the texts that {@code docs/internals/protocol/wire-format.md}
+ * lists. Decoding throws {@link IllegalArgumentException} with a message for the operator.
  */
 final class MemberCodec {
-    /** Stands last, where release 0.3 ignores it. */
+    /** The flag for a forced change. It is the last word of a request, where release 0.3 ignores it. */
     private static final String FORCE = "force";
 
     private MemberCodec() {}

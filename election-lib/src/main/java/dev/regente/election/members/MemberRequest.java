@@ -4,7 +4,9 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.kernel.Roster;
 import dev.regente.election.tcp.Address;
 
-/** What an operator asks of a node. A change is asked for again until it is done. */
+/**
+ * An operator's request to list or change the members. The client repeats a change request until the change is done.
+ */
 public sealed interface MemberRequest {
     /** Asks for the members that the node knows. */
     record Show() implements MemberRequest {}

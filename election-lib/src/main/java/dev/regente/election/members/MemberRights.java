@@ -7,7 +7,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Who may change the members. Only a certificate says who asks: whoever has a shared key may change them.
+ * Decides who may change the members. Only certificates identify a client; with a shared key, everybody who has the
+ * key may change them.
  *
  * @param named the numbers whose certificates may; empty for all
  */
@@ -26,7 +27,7 @@ public record MemberRights(Set<NodeId> named) {
             return Optional.empty();
         }
         Set<NodeId> numbers = new TreeSet<>(asker.certified());
-        // the command that removes its own node asks once more, to learn that a majority has stored it
+        // A node that removes itself asks once more afterwards, to learn that a majority has stored the change.
         boolean endsOwnRemoval = change instanceof MemberRequest.Remove && numbers.contains(change.id());
         if (!endsOwnRemoval) {
             numbers.removeAll(removed);

@@ -33,13 +33,14 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers what operators ask about the members of the cluster. A change is asked for again and again: each time the leader takes the next
- * step if it can, and says what it waits for. So it can be interrupted, repeated, and continued by the next leader. On the loop.
+ * Handles operators' requests to list or change the members of the cluster. The client repeats a change request. Each
+ * time, the leader takes the next step if it can, and answers with what it is waiting for. So a change can be
+ * interrupted, repeated, and continued by the next leader. Used on the event loop only.
  */
 public final class MemberService {
     private static final Log LOG = Log.of(MemberService.class);
     /** How long a voter may be silent before a change that needs it is refused: a new leader has not heard all of them yet. */
-    private static final long PATIENCE_NANOS = 3_000_000_000L;
+    private static final long UNREACHABLE_GRACE_NANOS = 3_000_000_000L;
 
     /** What the service needs of its election. Called on the loop. */
     public interface Host {
@@ -49,15 +50,17 @@ public final class MemberService {
         /** Why the members of this cluster can never change; empty if they can. */
         Optional<String> whyFixed();
 
-        /** Why a kernel beside the election cannot take these members yet; empty if all can. */
+        /** Returns why an attached kernel cannot switch to these members yet; empty if all can. */
         Optional<String> whyNotYet(Roster next);
 
         /** Hands a request to the kernel, which handles it at once. */
         void ask(Ask ask);
     }
 
-    /** The voters whose silence holds up a change, since the first and until the last time that it was asked for. */
-    private record Silence(Set<NodeId> voters, long sinceNanos, long lastNanos) {}
+    /**
+     * The unreachable voters that block a change, with the times of the first and the latest request for that change.
+     */
+    private record UnreachableVoters(Set<NodeId> voters, long sinceNanos, long lastNanos) {}
 
     private final NodeId self;
     private final ElectionKernel kernel;
@@ -67,10 +70,10 @@ public final class MemberService {
     /** Why the kernel refused the last change; empty if it was begun. */
     private String refused = "";
 
-    private @Nullable Silence silence;
+    private @Nullable UnreachableVoters unreachable;
     private String lastLogged = "";
 
-    /** Creates the answers of one election. */
+    /** Creates the service for one election. */
     public MemberService(NodeId self, ElectionKernel kernel, NodeLoop loop, MemberRights rights, Host host) {
         this.self = self;
         this.kernel = kernel;
@@ -79,7 +82,7 @@ public final class MemberService {
         this.host = host;
     }
 
-    /** The kernel has begun or refused a change. */
+    /** Records the kernel's reason for refusing a change, which is empty if the change has begun. */
     public void changeEnded(String reason) {
         refused = reason;
     }
@@ -117,7 +120,7 @@ public final class MemberService {
         return answer;
     }
 
-    /** Logs who asks for what when it begins, and how it ends. */
+    /** Logs a change request with its sender when it first arrives, and again with its result. */
     private void log(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
         String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
         String line = (asker + " asks to " + MemberCodec.encode(change) + outcome).replaceAll("\\p{Cntrl}", " ");
@@ -159,7 +162,7 @@ public final class MemberService {
     // ------------------------------------------------------------------ changes
 
     private MemberAnswer change(Change change) {
-        List<NodeId> old = loop.cannotFollow();
+        List<NodeId> old = loop.peersWithoutMembershipSupport();
         if (!old.isEmpty()) {
             return new Refused(old + " run a version that does not support changes of the members: upgrade them first");
         }
@@ -176,15 +179,18 @@ public final class MemberService {
         return change instanceof Move move ? move(move) : remove((Remove) change);
     }
 
-    /** A new node first observes. It gets its vote once it is connected, so that it never makes the cluster weaker for long. */
+    /**
+     * Takes the next step to add a node. It joins as an observer, and becomes a voter only once it is connected, so
+     * that an absent node does not weaken the majority.
+     */
     private MemberAnswer add(Add add) {
         NodeId id = add.id();
         Member present = member(id).orElse(null);
         if (present == null) {
             List<Member> members = new ArrayList<>(host.members());
             members.add(new Member(id, Roster.Role.OBSERVER, 0, add.address(), 0));
-            return addressInUse(add.address())
-                    .or(() -> unknownDisk(add))
+            return refuseAddressInUse(add.address())
+                    .or(() -> refuseUnknownDisk(add))
                     .orElseGet(() -> request(members, id + " joins as an observer first"));
         }
         if (!present.address().equals(add.address())) {
@@ -205,8 +211,8 @@ public final class MemberService {
         }
         long disk = hasUnknownDisk(id) ? loop.connectedDisk(id) : 0;
         List<Member> members = with(new Member(id, add.role(), present.priority(), add.address(), disk));
-        return unknownDisk(add)
-                .or(() -> add.force() ? Optional.empty() : lostMajority(members, id))
+        return refuseUnknownDisk(add)
+                .or(() -> add.force() ? Optional.empty() : checkMajorityRemains(members, id))
                 .orElseGet(() -> request(members, id + " gets its vote"));
     }
 
@@ -216,7 +222,7 @@ public final class MemberService {
         return known != 0 && connected != 0 && known != connected;
     }
 
-    private Optional<MemberAnswer> unknownDisk(Add add) {
+    private Optional<MemberAnswer> refuseUnknownDisk(Add add) {
         if (add.force() || !hasUnknownDisk(add.id())) {
             return Optional.empty();
         }
@@ -237,12 +243,12 @@ public final class MemberService {
         if (members.stream().noneMatch(each -> each.role() == Roster.Role.VOTER)) {
             return new Refused(id + " is the only node that may lead, so it cannot be removed");
         }
-        Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : lostMajority(members, id);
-        return obstacle.orElseGet(() -> id.equals(self) ? handOver() : request(members, id + " leaves"));
+        Optional<MemberAnswer> obstacle = remove.force() ? Optional.empty() : checkMajorityRemains(members, id);
+        return obstacle.orElseGet(() -> id.equals(self) ? transferLeadership() : request(members, id + " leaves"));
     }
 
-    /** A leader does not remove itself: the next one does. */
-    private MemberAnswer handOver() {
+    /** Transfers leadership, because a leader does not remove itself. The next leader removes this node. */
+    private MemberAnswer transferLeadership() {
         host.ask(new ElectionAsk.OfferHandOff());
         return new Wait(self + " leads, and transfers the leadership first");
     }
@@ -252,7 +258,7 @@ public final class MemberService {
         if (present != null && present.address().equals(move.address())) {
             return new Done();
         }
-        Optional<MemberAnswer> inUse = addressInUse(move.address());
+        Optional<MemberAnswer> inUse = refuseAddressInUse(move.address());
         if (inUse.isPresent() || present == null) {
             return inUse.orElse(new Refused(move.id() + " is not a member: add it"));
         }
@@ -260,7 +266,7 @@ public final class MemberService {
         return request(with(moved), "the others learn the address of " + move.id());
     }
 
-    private Optional<MemberAnswer> addressInUse(String address) {
+    private Optional<MemberAnswer> refuseAddressInUse(String address) {
         return host.members().stream()
                 .filter(each -> each.address().equals(address))
                 .findFirst()
@@ -274,11 +280,11 @@ public final class MemberService {
     }
 
     /**
-     * Holds up a change after which too few voters would answer, and refuses it if they stay silent.
+     * Delays a change after which no majority would be reachable, and refuses it if the voters stay unreachable.
      *
      * @param changed the node that is removed, or gets its vote and cannot have voted yet
      */
-    private Optional<MemberAnswer> lostMajority(List<Member> next, NodeId changed) {
+    private Optional<MemberAnswer> checkMajorityRemains(List<Member> next, NodeId changed) {
         Roster roster = new Configuration(0, 0, next).roster(self);
         Map<NodeId, String> links = loop.links();
         Set<NodeId> silent = new TreeSet<>(roster.voters());
@@ -287,15 +293,16 @@ public final class MemberService {
                 || (Mesh.CONNECTED.equals(links.get(each)) && isVoting(each)));
         int answering = roster.voters().size() - silent.size();
         if (answering >= roster.quorum()) {
-            silence = null;
+            unreachable = null;
             return Optional.empty();
         }
         long now = NanoClock.nanos();
-        boolean lasts =
-                silence != null && silence.voters().equals(silent) && now - silence.lastNanos() < 2 * PATIENCE_NANOS;
-        silence = new Silence(silent, lasts ? silence.sinceNanos() : now, now);
+        boolean lasts = unreachable != null
+                && unreachable.voters().equals(silent)
+                && now - unreachable.lastNanos() < 2 * UNREACHABLE_GRACE_NANOS;
+        unreachable = new UnreachableVoters(silent, lasts ? unreachable.sinceNanos() : now, now);
         String who = silent + (silent.size() == 1 ? " does" : " do") + " not answer";
-        if (now - silence.sinceNanos() < PATIENCE_NANOS) {
+        if (now - unreachable.sinceNanos() < UNREACHABLE_GRACE_NANOS) {
             return Optional.of(new Wait(who));
         }
         return Optional.of(new Refused(who + ": after this change only " + answering + " of the voters "
@@ -304,17 +311,17 @@ public final class MemberService {
                 + " first; --force makes the change all the same"));
     }
 
-    /** Asks the kernel for a change. Returns what it waits for now. */
+    /** Asks the kernel to change the members. Returns what the change is waiting for now. */
     private MemberAnswer request(List<Member> members, String step) {
         Optional<String> reason = host.whyNotYet(new Configuration(0, 0, members).roster(self));
         if (reason.isPresent()) {
             return new Wait(reason.get());
         }
         host.ask(new ElectionAsk.ChangeMembers(members));
-        return new Wait(refused.isEmpty() ? step : inWords(refused));
+        return new Wait(refused.isEmpty() ? step : describeRefusal(refused));
     }
 
-    private static String inWords(String reason) {
+    private static String describeRefusal(String reason) {
         if (reason.startsWith("not-heard ")) {
             return reason.substring("not-heard ".length()) + " must connect first";
         } else if (reason.startsWith("not-stored-by ")) {

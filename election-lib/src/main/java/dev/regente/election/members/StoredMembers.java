@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Relates the members that a node has stored to the settings that they override. */
+/** Formats the list of members that a node has stored, and finds the settings of the node that this list overrides. */
 public final class StoredMembers {
     private StoredMembers() {}
 

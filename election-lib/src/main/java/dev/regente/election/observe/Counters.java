@@ -18,17 +18,21 @@ import java.util.concurrent.atomic.LongAdder;
  * }</pre>
  */
 public final class Counters implements ElectionMetrics {
-    /** The maximum number of values of a label: a label that others choose must not fill the memory. */
+    /**
+     * The maximum number of distinct values of a label. Peers and applications choose these values, and must not be
+     * able to fill the memory.
+     */
     private static final int MAX_LABELS = 64;
 
     private static final String OTHERS = "other";
-    private static final double[] WRITES = {0.0001, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5};
-    private static final double[] ECHOES = {
+    private static final double[] WRITE_BUCKETS = {0.0001, 0.0005, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.5, 1, 5
+    };
+    private static final double[] ROUND_TRIP_BUCKETS = {
         0.0001, 0.00025, 0.0005, 0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.5, 1
     };
-    private static final double[] SLACKS = {0, 0.01, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 1, 2, 5, 10};
-    private static final double[] TENURES = {0.1, 1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400};
-    private static final double[] PAUSES = {0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 60};
+    private static final double[] SLACK_BUCKETS = {0, 0.01, 0.05, 0.1, 0.2, 0.3, 0.4, 0.5, 1, 2, 5, 10};
+    private static final double[] TENURE_BUCKETS = {0.1, 1, 10, 60, 600, 3600, 6 * 3600, 86_400, 7 * 86_400};
+    private static final double[] PAUSE_BUCKETS = {0.05, 0.1, 0.2, 0.5, 1, 2, 5, 10, 60};
 
     private final Map<String, LongAdder> elections = new ConcurrentSkipListMap<>();
     private final LongAdder leads = new LongAdder();
@@ -36,10 +40,10 @@ public final class Counters implements ElectionMetrics {
     private final Map<String, LongAdder> missed = new ConcurrentSkipListMap<>();
     private final Map<String, LongAdder> failedCallbacks = new ConcurrentSkipListMap<>();
     private final Map<String, Histogram> echoes = new ConcurrentSkipListMap<>();
-    private final Histogram tenure = new Histogram(TENURES);
-    private final Histogram slack = new Histogram(SLACKS);
-    private final Histogram writes = new Histogram(WRITES);
-    private final Histogram pauses = new Histogram(PAUSES);
+    private final Histogram tenure = new Histogram(TENURE_BUCKETS);
+    private final Histogram slack = new Histogram(SLACK_BUCKETS);
+    private final Histogram writes = new Histogram(WRITE_BUCKETS);
+    private final Histogram pauses = new Histogram(PAUSE_BUCKETS);
 
     /** Creates counters that are all 0. */
     public Counters() {}
@@ -72,7 +76,8 @@ public final class Counters implements ElectionMetrics {
 
     @Override
     public void echo(int peer, long nanos) {
-        getOrAdd(echoes, Integer.toString(peer), new Histogram(ECHOES)).record(nanos);
+        getOrAdd(echoes, Integer.toString(peer), new Histogram(ROUND_TRIP_BUCKETS))
+                .record(nanos);
     }
 
     @Override

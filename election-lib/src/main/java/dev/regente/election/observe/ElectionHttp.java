@@ -216,7 +216,7 @@ public final class ElectionHttp implements AutoCloseable {
         labels.put("cluster", source.config().cluster());
         labels.put("node", Integer.toString(source.config().self().number()));
         PrometheusText gauges = new PrometheusText(labels);
-        Status.gauges(all, gauges);
+        Status.writeGauges(all, gauges);
         return gauges + counters.toPrometheus(labels);
     }
 

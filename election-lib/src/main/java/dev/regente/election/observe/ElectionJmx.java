@@ -72,7 +72,7 @@ public final class ElectionJmx implements AutoCloseable {
         return name.getCanonicalName();
     }
 
-    /** Hands off the leadership, waits for the result and describes it. */
+    /** Transfers the leadership, waits for the result and describes it. */
     static String handOff(Election election, int target) {
         try {
             HandOffResult result = election.handOff(target).get(HAND_OFF_SECONDS, TimeUnit.SECONDS);

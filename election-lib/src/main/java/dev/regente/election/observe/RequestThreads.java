@@ -9,13 +9,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs each HTTP request on a thread of its own, and limits their number. The JDK's server reads a request on that thread, so a
- * client that never finishes its request occupies it. When all are occupied, the oldest request makes room: the interrupt closes
- * its connection. So stalled clients cannot keep a liveness probe from its answer.
+ * Runs each HTTP request on its own thread, and limits their number. The JDK's server reads a request on that thread,
+ * so a client that never finishes its request occupies the thread. When all threads are busy, the oldest request is
+ * interrupted, which closes its connection. So stalled clients cannot block a liveness probe.
  */
 final class RequestThreads implements Executor {
     static final int LIMIT = 16;
-    /** A burst of ordinary requests waits instead: no request is dropped before this age. */
+    /** No request is dropped before it has this age, so a burst of ordinary requests only has to wait. */
     private static final long GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final String name;

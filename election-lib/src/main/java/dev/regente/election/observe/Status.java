@@ -54,7 +54,7 @@ final class Status {
                 .toString();
     }
 
-    static void gauges(List<Election> all, PrometheusText text) {
+    static void writeGauges(List<Election> all, PrometheusText text) {
         // read only once, so that the page is consistent
         Map<Election, Leadership> known = new HashMap<>();
         all.forEach(election -> known.put(election, election.leadership()));
@@ -79,13 +79,13 @@ final class Status {
                         .map(lead -> lead.remaining().toMillis() / MILLIS)
                         .orElse(0.0)));
         all.stream().findFirst().ifPresent(any -> {
-            clocks(any, text);
-            certificate(any, text);
+            writeClockGauge(any, text);
+            writeCertificateGauge(any, text);
         });
     }
 
     /** Writes no value for a node without a certificate. */
-    private static void certificate(Election election, PrometheusText text) {
+    private static void writeCertificateGauge(Election election, PrometheusText text) {
         text.gauge(
                 "regente_node_certificate_expiry_seconds",
                 "When the first certificate in the chain of this node expires, in seconds since 1970. Only with TLS.",
@@ -96,7 +96,7 @@ final class Status {
     }
 
     /** Writes the clocks that this node knows. All elections of a node have the same ones. */
-    private static void clocks(Election election, PrometheusText text) {
+    private static void writeClockGauge(Election election, PrometheusText text) {
         Map<String, Double> offsets = new TreeMap<>();
         election.clocks().offsets().forEach((node, offset) -> offsets.put(node.toString(), offset.toMillis() / MILLIS));
         text.gauge(

@@ -97,7 +97,7 @@ public final class TraceLog implements Consumer<String>, AutoCloseable {
         file.close();
     }
 
-    /** A line was not written, mostly for lack of memory. */
+    /** Counts a line that could not be written, usually for lack of memory. */
     private void countLost() {
         synchronized (queue) {
             lost++;

@@ -4,8 +4,9 @@ import dev.regente.election.loop.Log;
 import dev.regente.election.loop.SupervisedThread;
 
 /**
- * The threads of the JDK's HTTP server. An {@link Error}, such as an {@code OutOfMemoryError}, ends the one that accepts requests for good. Health
- * checks then get no answer, so that a supervisor restarts the process; the log says why.
+ * A thread group that logs the death of a thread of the JDK's HTTP server. An {@link Error}, such as an {@code
+ * OutOfMemoryError}, permanently ends the thread that accepts requests. Health checks then get no answer, so a
+ * supervisor restarts the process, and this log line says why.
  */
 final class WatchedThreads extends ThreadGroup {
     private static final Log LOG = Log.of(WatchedThreads.class);

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** A message as books write it: its type and what it carries, such as {@code ELECTION [5,6,0]}. */
+/** The short textbook notation of a message: its type and its content, such as {@code ELECTION [5,6,0]}. */
 public record MessageLabel(String type, String content) {
     private static final int MAX_CONTENT = 200;
-    /** Those of the library, and the usual names in kernels of students. */
+    /**
+     * The types of routine messages: those of the library, and the names that students commonly use in their kernels.
+     */
     private static final Set<String> ROUTINE_TYPES =
             Set.of("ACK", "NACK", "PRECHECK", "PRECHECK-ANSWER", "GREETING", "HOP-ACK", "HEARD", "BATIMENTO");
     /** The fields of the library's messages that a reader needs; the others serve retries and leases. */

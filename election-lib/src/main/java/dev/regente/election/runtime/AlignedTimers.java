@@ -17,7 +17,10 @@ final class AlignedTimers {
 
     /** Runs the timers of one round. */
     interface RoundRunner {
-        /** Runs the task while the loop's clock is frozen; {@code main} is true for the round that all timers join in the end. */
+        /**
+         * Runs the task while the loop's clock is frozen. {@code main} is true for the main round, which all timers
+         * join eventually.
+         */
         void run(boolean main, Runnable work);
     }
 
@@ -114,7 +117,10 @@ final class AlignedTimers {
             }
         }
 
-        /** Returns a round that fires as late as allowed: so each start brings the timer closer to the main round. */
+        /**
+         * Returns a round that fires as late as allowed, so that each restart moves the timer closer to the main
+         * round.
+         */
         private Round otherRound() {
             for (Round other : otherRounds) {
                 if (other.isDueBetween(period, period + period / STEPS)) {

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never the protocol.
- * If the queue is overloaded, the node must stop; optional callbacks are dropped long before.
+ * Runs the application's callbacks in order on one thread, so that a slow callback delays other callbacks but never
+ * the protocol. If the queue grows too long, the node stops. Optional callbacks are dropped much earlier.
  *
  * <p>One object serves all generations of a node. Its thread ends when the node has stopped and the queue is empty, and a new one begins
  * only after that. A callback that was {@linkplain #prepare prepared} needs no memory to be queued and called. Thread-safe.
@@ -28,13 +28,16 @@ public final class CallbackThread {
     private static final int MAX_QUEUED = 262_144;
 
     private static final int MAX_QUEUED_FOR_OPTIONAL = 4_096;
-    private static final long LOG_AGAIN_NANOS = 100_000_000L;
+    private static final long LOG_RETRY_NANOS = 100_000_000L;
 
-    /** A callback with its name for the log, and the one that was queued before or after it. */
+    /**
+     * A queued callback, with its name for the log. Callbacks form a linked list, so that queueing allocates no
+     * memory.
+     */
     private static final class Callback {
         private final String name;
         private final Runnable work;
-        private Callback neighbour;
+        private Callback link;
 
         Callback(String name, Runnable work) {
             this.name = name;
@@ -42,13 +45,16 @@ public final class CallbackThread {
         }
     }
 
-    /** The newest queued callback, which leads to the older ones. Unbounded, but the node stops if it is too long: see {@link #isOverloaded}. */
+    /**
+     * The head of the list of queued callbacks, newest first. The list is unbounded, but the node stops if it grows
+     * too long: see {@link #isOverloaded}.
+     */
     private final AtomicReference<Callback> newest = new AtomicReference<>();
 
     private final AtomicInteger queued = new AtomicInteger();
     private final PolledTimers timers = new PolledTimers();
     private volatile NodeId self;
-    /** Null while there is no thread. Changed under the monitor. */
+    /** The thread that runs the callbacks; null while there is none. Changed under the monitor. */
     private volatile SupervisedThread thread;
     /** Whether the node may still queue callbacks. Guarded by the monitor. */
     private boolean isNeeded;
@@ -58,10 +64,10 @@ public final class CallbackThread {
     private volatile String running = "a callback";
     private volatile boolean isBusy;
     private volatile long busySinceNanos;
-    /** Whether the log has named the running callback as stuck. */
+    /** Whether the running callback has been logged as stuck already. */
     private volatile boolean isReported;
-    /** A failure for whose line in the log there was no memory, or null. */
-    private Throwable unlogged;
+    /** An exception of a callback that could not be logged yet for lack of memory; null if there is none. */
+    private Throwable unloggedFailure;
 
     private String unloggedName;
 
@@ -71,7 +77,7 @@ public final class CallbackThread {
         isNeeded = true;
         if (thread == null) {
             SupervisedThread created =
-                    new SupervisedThread("regente-" + node + "-listener", this::callNext, this::failed);
+                    new SupervisedThread("regente-" + node + "-listener", this::callNext, this::rememberFailure);
             created.start();
             thread = created;
         }
@@ -92,7 +98,7 @@ public final class CallbackThread {
         add(new Callback(name, work));
     }
 
-    /** Returns a task that queues this callback, and allocates nothing. Run it once at most. */
+    /** Returns a task that queues this callback without allocating memory. Run the task at most once. */
     public Runnable prepare(String name, Runnable work) {
         Callback callback = new Callback(name, work);
         return () -> add(callback);
@@ -101,8 +107,8 @@ public final class CallbackThread {
     private void add(Callback callback) {
         queued.incrementAndGet();
         do {
-            callback.neighbour = newest.get();
-        } while (!newest.compareAndSet(callback.neighbour, callback));
+            callback.link = newest.get();
+        } while (!newest.compareAndSet(callback.link, callback));
         wake();
     }
 
@@ -120,7 +126,10 @@ public final class CallbackThread {
         }
     }
 
-    /** Creates a timer that only callbacks start and stop. It fires on their thread when none is queued, whatever the event loop does. */
+    /**
+     * Creates a timer that fires on the callback thread when no callback is queued, even if the event loop is blocked.
+     * Only callbacks may start and stop it.
+     */
     public LoopTimer timer(Runnable action) {
         return timers.timer(action);
     }
@@ -129,7 +138,7 @@ public final class CallbackThread {
         return queued.get() > MAX_QUEUED;
     }
 
-    /** Whether the caller is a callback. */
+    /** Returns whether the caller runs on the callback thread. */
     public synchronized boolean isCurrent() {
         return thread != null && thread.isCurrent();
     }
@@ -152,11 +161,14 @@ public final class CallbackThread {
                                 && frame.getClassName().equals(Runtime.class.getName()));
         if (!exits && !Waits.await(done, Waits.LIMIT_MILLIS)) {
             LOG.error(
-                    "{} stopped waiting for the application's callbacks to finish: {}", self, describe(), whereStuck());
+                    "{} stopped waiting for the application's callbacks to finish: {}",
+                    self,
+                    describe(),
+                    stuckStackTrace());
         }
     }
 
-    /** Returns for how long the running callback has not returned; 0 if none runs. */
+    /** Returns how long the current callback has been running, in milliseconds; 0 if none is running. */
     public long stuckMillis() {
         return isBusy ? (NanoClock.nanos() - busySinceNanos) / 1_000_000 : 0;
     }
@@ -170,7 +182,7 @@ public final class CallbackThread {
     void logIfStuck() {
         if (!isReported && whyStuck().isPresent()) {
             isReported = true;
-            LOG.warn("{}: a callback is stuck: {}", self, describe(), whereStuck());
+            LOG.warn("{}: a callback is stuck: {}", self, describe(), stuckStackTrace());
         }
     }
 
@@ -179,7 +191,7 @@ public final class CallbackThread {
                 + " more callbacks are queued behind it";
     }
 
-    Exception whereStuck() {
+    Exception stuckStackTrace() {
         Exception where = new Exception("stack trace of the stuck callback");
         where.setStackTrace(stackTrace());
         return where;
@@ -193,7 +205,7 @@ public final class CallbackThread {
     private boolean callNext() {
         isBusy = false;
         isReported = false;
-        if (unlogged != null) {
+        if (unloggedFailure != null) {
             logFailure();
         }
         if (Thread.interrupted()) {
@@ -215,7 +227,8 @@ public final class CallbackThread {
                 return false;
             }
         }
-        LockSupport.parkNanos(this, Math.min(timers.fireNext(), unlogged == null ? Long.MAX_VALUE : LOG_AGAIN_NANOS));
+        LockSupport.parkNanos(
+                this, Math.min(timers.fireNext(), unloggedFailure == null ? Long.MAX_VALUE : LOG_RETRY_NANOS));
         return true;
     }
 
@@ -224,38 +237,38 @@ public final class CallbackThread {
         if (next == null) {
             Callback older = newest.getAndSet(null);
             while (older != null) {
-                Callback before = older.neighbour;
-                older.neighbour = next;
+                Callback before = older.link;
+                older.link = next;
                 next = older;
                 older = before;
             }
         }
         Callback oldest = next;
         if (oldest != null) {
-            next = oldest.neighbour;
-            oldest.neighbour = null;
+            next = oldest.link;
+            oldest.link = null;
             queued.decrementAndGet();
         }
         return oldest;
     }
 
-    private void failed(Throwable e) {
-        // the next callbacks must not wait for memory for the log: one of them may say that a leadership has ended
-        if (unlogged == null) {
-            unlogged = e;
+    private void rememberFailure(Throwable e) {
+        // Log later: the next callback may be onRevoked, which must not wait until there is enough memory for logging.
+        if (unloggedFailure == null) {
+            unloggedFailure = e;
             unloggedName = running;
         }
     }
 
     private void logFailure() {
-        Throwable failure = unlogged;
-        unlogged = null;
+        Throwable failure = unloggedFailure;
+        unloggedFailure = null;
         try {
             SupervisedThread.log(() ->
                     LOG.error("{}: the application's callback {} threw an exception", self, unloggedName, failure));
         } catch (OutOfMemoryError e) {
             // tried again before the next callback, or after a moment
-            unlogged = failure;
+            unloggedFailure = failure;
         }
     }
 }

@@ -18,12 +18,13 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Writes records on a thread of its own. Records that were queued while the disk was busy are written as one batch, with one fsync
- * for each file. Never interrupt the thread: that would close its file channels. A failure that is not one of the disk, such as an
- * {@code OutOfMemoryError}, fails the event loop: what was to be written is then unknown.
+ * Writes the kernels' records to disk on a dedicated thread. Records that were queued while the disk was busy are
+ * written as one batch, with one fsync for each file. Never interrupt the thread, because that would close its file
+ * channels. An unexpected error, such as an {@code OutOfMemoryError}, fails the event loop, because it is then unknown
+ * which records were written.
  *
- * <p>The system accepts writes to a deleted file, which are lost at the next start. So once a file is gone, no write is reported any more:
- * neither as durable, nor as failed, after which a supervisor would restart the node with an empty directory.
+ * <p>The operating system accepts writes to a deleted file, but they are lost at the next start. So once a file is gone, writes are no
+ * longer reported at all. Reporting them as failed would make a supervisor restart the node with an empty directory.
  */
 final class DiskThread {
     private static final Log LOG = Log.of(DiskThread.class);
@@ -42,7 +43,10 @@ final class DiskThread {
     private final List<Write> batch = new ArrayList<>();
     private volatile boolean abandoned;
 
-    /** Whether a write runs, when it began or the last one ended, and how long the last one took. */
+    /**
+     * The timing of writes: whether one is running, when it began (or when the last one ended), and how long the last
+     * one took.
+     */
     private record Timing(boolean isWriting, long sinceNanos, long lastNanos) {}
 
     private volatile Timing timing = new Timing(false, 0, 0);
@@ -57,7 +61,7 @@ final class DiskThread {
     DiskThread(String name, EventLoop loop, Supplier<Optional<Path>> findDeletedFile) {
         this.findDeletedFile = findDeletedFile;
         this.loop = loop;
-        this.thread = new SupervisedThread(name, this::writeNext, this::failed);
+        this.thread = new SupervisedThread(name, this::writeNext, this::handleFailure);
     }
 
     void start() {
@@ -95,12 +99,15 @@ final class DiskThread {
         return hasFailed;
     }
 
-    /** The number of the write or check for which the thread waits now; 0 if it is idle. */
+    /** Returns the sequence number of the write or file check that is in progress; 0 if the thread is idle. */
     long runningOperation() {
         return runningOperation;
     }
 
-    /** How long the last write took, or the present one has taken if that is longer; 0 if none ran in the last {@code withinNanos}. */
+    /**
+     * Returns how long the last write took, or how long the current write has been running if that is longer. Returns
+     * 0 if there was no write in the last {@code withinNanos}.
+     */
     long recentWriteNanos(long withinNanos) {
         Timing seen = timing;
         long elapsed = NanoClock.nanos() - seen.sinceNanos();
@@ -136,7 +143,7 @@ final class DiskThread {
         return !abandoned && !batch.contains(END);
     }
 
-    private void failed(Throwable e) {
+    private void handleFailure(Throwable e) {
         if (e instanceof InterruptedException) {
             LOG.warn("the disk thread was interrupted; it ignores the interrupt. Do not interrupt Regente's threads");
             return;

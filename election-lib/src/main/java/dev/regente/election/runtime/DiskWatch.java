@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Notices a disk on which nothing becomes durable although no write has failed: a write hangs, or the data directory was deleted. Used on the
- * event loop only.
+ * Detects two disk problems that cause no write error: a write that hangs, and a data directory that was deleted while
+ * the node runs. Used on the event loop only.
  */
 final class DiskWatch {
     private static final Log LOG = Log.of(DiskThread.class).queued();
-    private static final int LEAST_TICKS_UNTIL_HUNG = 5;
+    private static final int MIN_TICKS_UNTIL_HUNG = 5;
 
     /** Elections succeed with writes of up to half a timeout, so a disk that is only slow stays far below this. */
     private static final int TIMEOUTS_UNTIL_HUNG = 4;
@@ -29,14 +29,14 @@ final class DiskWatch {
     private long ticks;
     private String problem = "";
 
-    /** @param onChange gets each new problem in words for an operator, and an empty text when it is over */
+    /** @param onChange receives a description of each new problem, and an empty text when the problem is over */
     DiskWatch(MeshConfig config, DiskThread disk, Consumer<String> onChange) {
         MeshConfig.Times times = config.times();
         this.logName = config.logName();
         this.disk = disk;
         this.onChange = onChange;
         this.ticksUntilHung =
-                Math.max(LEAST_TICKS_UNTIL_HUNG, TIMEOUTS_UNTIL_HUNG * times.answerNanos() / times.tickNanos());
+                Math.max(MIN_TICKS_UNTIL_HUNG, TIMEOUTS_UNTIL_HUNG * times.answerNanos() / times.tickNanos());
         this.hung = "a write to its data directory has not returned for more than "
                 + ticksUntilHung * times.tickNanos() / 1_000_000_000 + " s: check the disk";
     }

@@ -4,7 +4,7 @@ import dev.regente.election.kernel.NodeId;
 import dev.regente.election.protocol.ElectionMessage;
 import dev.regente.election.protocol.ElectionNotice;
 
-/** Measures an election by the events and notices that pass through its host. Used on the event loop only. */
+/** Derives the metrics of an election from the events and notices of its kernel. Used on the event loop only. */
 public final class ElectionMeter {
     /** A timer this late means that the process was paused. On a busy machine timers are only some milliseconds late. */
     private static final long PAUSE_NANOS = 50_000_000L;

@@ -4,15 +4,15 @@ import dev.regente.election.loop.EventLoop;
 import java.util.ArrayDeque;
 
 /**
- * Lets the kernels of a node handle one event at a time: an event that a kernel causes waits until that kernel has returned. Used on
- * the event loop only.
+ * Ensures that the kernels of a node handle one event at a time. If a kernel causes another event, that event is
+ * queued until the kernel has returned. Used on the event loop only.
  */
 final class KernelEventQueue {
     private final EventLoop loop;
     private final Runnable checkClocks;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private boolean ended;
-    private boolean taken;
+    private boolean isDispatching;
     /** Whether the loop's clock is frozen, so that several kernels see the same time. */
     private boolean clockFrozen;
 
@@ -22,19 +22,22 @@ final class KernelEventQueue {
         this.checkClocks = checkClocks;
     }
 
-    /** Handles an event and all that it causes; during another event, lets it wait. Does nothing after the end. */
-    void take(Runnable event) {
+    /**
+     * Handles an event and all events that it causes. If another event is being handled, queues this one instead. Does
+     * nothing after {@link #shutDown}.
+     */
+    void dispatch(Runnable event) {
         if (ended) {
             return;
         }
-        if (taken) {
+        if (isDispatching) {
             waiting.add(event);
             return;
         }
         if (!clockFrozen) {
             checkClocks.run();
         }
-        taken = true;
+        isDispatching = true;
         try {
             for (Runnable next = ended ? null : event; next != null; next = waiting.poll()) {
                 if (!clockFrozen) {
@@ -43,16 +46,16 @@ final class KernelEventQueue {
                 next.run();
             }
         } finally {
-            taken = false;
+            isDispatching = false;
         }
     }
 
-    boolean haveEnded() {
+    boolean isShutDown() {
         return ended;
     }
 
-    /** No kernel gets another event. Needs no memory. */
-    void end() {
+    /** Discards all queued and future events. Allocates no memory. */
+    void shutDown() {
         ended = true;
         waiting.clear();
     }

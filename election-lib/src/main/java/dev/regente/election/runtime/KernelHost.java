@@ -25,8 +25,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * Delivers events to one kernel and executes its effects: messages, timers and writes. Used on the event loop only, except for {@link
- * #request}.
+ * Runs one kernel (a deterministic state machine) on a real node: delivers its events, and carries out the messages,
+ * timers and disk writes that it requests. Used on the event loop only, except for {@link #request}.
  */
 public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     private static final Log LOG = Log.of(KernelHost.class);
@@ -104,7 +104,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     void deliver(Event<M> event) {
-        node.events.take(() -> handle(event));
+        node.events.dispatch(() -> handle(event));
     }
 
     private void handle(Event<M> event) {
@@ -202,7 +202,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
         if (node.isCutOff(this, to)) {
             return;
         }
-        byte[] payload = setup.codec().encode(understoodBy(to, message));
+        byte[] payload = setup.codec().encode(downgradeFor(to, message));
         if (message instanceof ElectionMessage) {
             node.mesh.send(to, channel, payload);
         } else {
@@ -211,7 +211,7 @@ public class KernelHost<M> implements Host<M>, Mesh.Receiver {
     }
 
     @SuppressWarnings("unchecked") // it returns a message of the type that it gets
-    private M understoodBy(NodeId peer, M message) {
+    private M downgradeFor(NodeId peer, M message) {
         return message instanceof ElectionMessage it
                         && it.body() instanceof ElectionMessage.NewMembers
                         && !node.mesh.hasChannel(peer, NodeLoop.HISTORY)

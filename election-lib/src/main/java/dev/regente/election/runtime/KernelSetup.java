@@ -44,7 +44,10 @@ public record KernelSetup<M>(
             return "";
         }
 
-        /** Says which links or disk are too slow for the settings of this election; empty if none is. */
+        /**
+         * Describes how the network or the disk is too slow for the settings of this election; empty if both are fast
+         * enough.
+         */
         default Optional<String> slowness() {
             return Optional.empty();
         }
@@ -52,13 +55,19 @@ public record KernelSetup<M>(
         /** A peer has connected and sent its profile. Called before the kernel gets {@code LinkUp}. */
         default void connected(NodeId peer, String profile) {}
 
-        /** A peer has refused this node, because it is connected with another live process of the same disk. */
+        /**
+         * Called when a peer has refused this node, because another live process with a copy of the same data
+         * directory is connected to that peer.
+         */
         default void cloneIsRunning(NodeId toldBy) {}
 
-        /** Writes do not become durable for this reason, although none has failed; empty when they do again. */
+        /**
+         * Called when writes hang or the data directory is gone, with the reason; and with an empty text when the
+         * problem is over.
+         */
         default void diskProblem(String reason) {}
 
-        /** Answers a question of an operator; empty if it is none for this kernel. */
+        /** Answers an admin request. Returns an empty text if the request is not meant for this kernel. */
         default String asked(String question, AdminRequest.Asker asker) {
             return "";
         }

@@ -18,14 +18,15 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Composes the log messages about a node's elections: the leader; the missing voters if there is none; and risks for the next
- * failover. The same event in many elections makes one line. Neither reads a clock nor logs. Used on the event loop only.
+ * Writes the log lines about a node's elections: who leads, why there is no leader, and what endangers the next
+ * failover. The same event in many elections is merged into one line. The caller supplies the time and the log. Used
+ * on the event loop only.
  */
 final class LeaderLog {
     private static final long SECOND = 1_000_000_000L;
     private static final long MINUTE = 60 * SECOND;
     private static final long DAY = 1_440 * MINUTE;
-    private static final long WARN_AFTER = 10 * SECOND;
+    private static final long WARN_AFTER_NANOS = 10 * SECOND;
     private static final int MAX_NAMED = 5;
     private static final double PPM_OF_A_PERCENT = 10_000;
 
@@ -35,9 +36,9 @@ final class LeaderLog {
         Map<NodeId, String> links();
 
         /** Returns why this node cannot vote although it is a voter; null if it can. */
-        String whyMute();
+        String nonVotingReason();
 
-        /** Says which wall clocks are off, and by how much; empty if none is. */
+        /** Describes which wall clocks are wrong, and by how much; empty if none is. */
         Optional<String> clockProblem();
 
         /** Says why the lease store cannot be used; empty if it can, or there is none. */
@@ -68,8 +69,8 @@ final class LeaderLog {
 
     private final Consumer<String> warn;
 
-    /** Notices for the next {@link #write}: during an election the loop has no time to log. */
-    private final List<Heard> queuedNotices = new ArrayList<>();
+    /** The notices that the next {@link #flush} will log. Logging them at once would slow down the election. */
+    private final List<QueuedNotice> queuedNotices = new ArrayList<>();
 
     private final Map<String, LoggedEvent> events = new LinkedHashMap<>();
     /** The leader and term that were logged last, by election. */
@@ -78,17 +79,17 @@ final class LeaderLog {
     private final Map<String, Long> leaderlessSince = new TreeMap<>();
 
     private final Reminder leaderReminder = new Reminder(0, MINUTE, 10 * MINUTE, 60 * MINUTE);
-    private final Reminder voteReminder = new Reminder(WARN_AFTER, DAY);
+    private final Reminder voteReminder = new Reminder(WARN_AFTER_NANOS, DAY);
     private final Map<NodeId, Reminder> peerReminders = new TreeMap<>();
     private final Map<NodeId, ClockRate> clockRates = new TreeMap<>();
-    /** Waits for a second measurement, because one slow answer or write may have been a pause. */
+    /** Warns only after a second measurement, because a single slow answer or write may have been caused by a pause. */
     private final Reminder slownessReminder = new Reminder(12 * SECOND, 60 * MINUTE);
 
     private final Reminder clockReminder = new Reminder(0, 60 * MINUTE);
     private final Reminder wallClockReminder = new Reminder(0, 60 * MINUTE);
     private final Reminder storeReminder = new Reminder(SECOND, MINUTE);
 
-    private record Heard(String election, ElectionNotice notice, long nanos) {}
+    private record QueuedNotice(String election, ElectionNotice notice, long nanos) {}
 
     /** One log line about an event that happened in one or more elections. */
     private static final class LoggedEvent {
@@ -134,7 +135,7 @@ final class LeaderLog {
         }
     }
 
-    /** The members are others from now on; {@code isMember} says whether this node is one of them. */
+    /** Switches to a new list of members. {@code isMember} says whether this node is one of them. */
     void changeMembers(Roster members, boolean isMember) {
         isOutside = !isMember;
         if (isOutside) {
@@ -164,29 +165,32 @@ final class LeaderLog {
                 + roster.voters().size() + " voters.");
     }
 
-    /** An election was opened. Its name is empty if it is the node's only one. */
+    /** Starts to watch an election. Its name is empty if it is the node's only one. */
     void opened(String election, long now) {
         leaderlessSince.put(election, now);
     }
 
-    /** An election was closed on this node, after its last notices. */
+    /** Logs the last notices of an election that was closed, and stops watching it. */
     void closed(String election) {
-        write();
+        flush();
         leaderlessSince.remove(election);
         leaders.remove(election);
     }
 
-    /** Queues a notice for {@link #write}. Returns true if the caller must schedule that call. */
+    /** Queues a notice for {@link #flush}. Returns true if the caller must schedule that call. */
     boolean add(String election, ElectionNotice notice, long now) {
         boolean isLogged = notice instanceof ElectionNotice.Elected
                 || notice instanceof ElectionNotice.Revoked
                 || notice instanceof ElectionNotice.LeaderChanged
                 || notice instanceof ElectionNotice.HandOffEnded
                 || notice instanceof ElectionNotice.DiskReturned;
-        return isLogged && queuedNotices.add(new Heard(election, notice, now)) && queuedNotices.size() == 1;
+        return isLogged && queuedNotices.add(new QueuedNotice(election, notice, now)) && queuedNotices.size() == 1;
     }
 
-    /** A heartbeat of a leader has arrived; {@code sentNanos} is the time of sending on the leader's clock. */
+    /**
+     * Compares the rate of the leader's clock with this node's. {@code sentNanos} is the leader's time when it sent a
+     * heartbeat.
+     */
     void heartbeat(NodeId leader, long sentNanos, long now) {
         if (driftPpm == 0) {
             return;
@@ -194,7 +198,7 @@ final class LeaderLog {
         long slower = clockRates
                 .computeIfAbsent(leader, any -> new ClockRate(2 * driftPpm))
                 .slowerPpm(sentNanos, now);
-        if (slower != 0 && clockReminder.isDue(true, now)) {
+        if (slower != 0 && clockReminder.updateAndCheckDue(true, now)) {
             warn.accept(": the clock of " + Phrases.node(leader) + " has been running " + percent(Math.abs(slower))
                     + " % "
                     + (slower > 0 ? "slower" : "faster") + " than this node's clock. A difference above "
@@ -249,7 +253,7 @@ final class LeaderLog {
 
     /** Returns the target of a leadership transfer. The kernel names it in a notice that follows the revocation. */
     private Optional<NodeId> findTransferTarget(String election) {
-        for (Heard each : queuedNotices) {
+        for (QueuedNotice each : queuedNotices) {
             if (each.election().equals(election)
                     && each.notice() instanceof ElectionNotice.HandOffEnded it
                     && it.done()) {
@@ -266,7 +270,7 @@ final class LeaderLog {
     }
 
     /** Writes lines for all notices since the last call. */
-    void write() {
+    void flush() {
         queuedNotices.forEach(each -> process(each.election(), each.notice(), each.nanos()));
         queuedNotices.clear();
         events.values().forEach(each -> info.accept(each.toString()));
@@ -287,18 +291,18 @@ final class LeaderLog {
 
     /** Warns of lasting problems. Called about once a second. */
     void checkProblems(long now) {
-        write();
+        flush();
         if (isOutside) {
             return;
         }
         Map<NodeId, String> links = view.links();
-        String whyMute = view.whyMute();
+        String nonVotingReason = view.nonVotingReason();
         List<String> leaderless = leaderlessSince.entrySet().stream()
-                .filter(each -> now - each.getValue() >= WARN_AFTER)
+                .filter(each -> now - each.getValue() >= WARN_AFTER_NANOS)
                 .map(Map.Entry::getKey)
                 .toList();
         Optional<String> slowness = view.slowness();
-        if (leaderReminder.isDue(!leaderless.isEmpty(), now)) {
+        if (leaderReminder.updateAndCheckDue(!leaderless.isEmpty(), now)) {
             long since =
                     leaderless.stream().mapToLong(leaderlessSince::get).min().orElse(now);
             // the nodes of a cluster are seldom started within ten seconds, so a node waits a minute before it warns
@@ -307,27 +311,27 @@ final class LeaderLog {
                     .accept(" has had no leader" + inElections(leaderless) + " for " + formatDuration(now - since)
                             + ": " + describeWhyNoLeader(leaderless.get(0)));
         }
-        if (slownessReminder.isDue(slowness.isPresent(), now)) {
+        if (slownessReminder.updateAndCheckDue(slowness.isPresent(), now)) {
             warn.accept(" may fail to become or stay the leader: " + slowness.get() + ".");
         }
         Optional<String> clockProblem = view.clockProblem();
         if (clockProblem.isEmpty() && wallClockReminder.hasWarned()) {
             info.accept(": the wall clocks of all nodes agree again.");
         }
-        if (wallClockReminder.isDue(clockProblem.isPresent(), now)) {
+        if (wallClockReminder.updateAndCheckDue(clockProblem.isPresent(), now)) {
             warn.accept(": " + clockProblem.get() + ". Check the time service (NTP).");
         }
         Optional<String> storeProblem = view.storeProblem();
         if (storeProblem.isEmpty() && storeReminder.hasWarned()) {
             info.accept(": the lease store is available again.");
         }
-        if (storeReminder.isDue(storeProblem.isPresent(), now)) {
+        if (storeReminder.updateAndCheckDue(storeProblem.isPresent(), now)) {
             warn.accept(": " + storeProblem.get());
         }
-        // without a leader, the warning above includes this
+        // Without a leader, the line about the missing leader already names these problems.
         boolean hasLeaders = leaderlessSince.isEmpty();
-        if (voteReminder.isDue(hasLeaders && whyMute != null, now)) {
-            warn.accept(" cannot vote, so the cluster tolerates one failure fewer: " + whyMute + ".");
+        if (voteReminder.updateAndCheckDue(hasLeaders && nonVotingReason != null, now)) {
+            warn.accept(" cannot vote, so the cluster tolerates one failure fewer: " + nonVotingReason + ".");
         }
         peerReminders.forEach((peer, reminder) -> {
             String link = links.getOrDefault(peer, Mesh.CONNECTED);
@@ -335,7 +339,7 @@ final class LeaderLog {
             if (connected && reminder.hasWarned()) {
                 info.accept(" is connected to " + Phrases.node(peer) + " again.");
             }
-            if (reminder.isDue(hasLeaders && !connected, now)) {
+            if (reminder.updateAndCheckDue(hasLeaders && !connected, now)) {
                 warn.accept(": " + Phrases.node(peer) + " has been unavailable for "
                         + formatDuration(now - reminder.sinceNanos()) + " (" + link
                         + "). The cluster tolerates one failure fewer until that node is back.");

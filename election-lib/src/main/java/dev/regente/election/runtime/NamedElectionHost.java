@@ -11,7 +11,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The host of an election on the {@link SharedChannel}, which can open and close while the node runs. */
+/**
+ * Runs one of a node's many named elections over the {@link SharedChannel}. Such an election can be opened and closed
+ * while the node runs.
+ */
 public final class NamedElectionHost extends KernelHost<ElectionMessage> {
     private final SharedChannel channel;
     private final String profile;
@@ -39,7 +42,7 @@ public final class NamedElectionHost extends KernelHost<ElectionMessage> {
         return profile;
     }
 
-    /** Identifies the election on the channel. */
+    /** Returns the number that identifies this election on the shared channel. */
     int number() {
         return number;
     }

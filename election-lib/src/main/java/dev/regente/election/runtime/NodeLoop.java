@@ -31,8 +31,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * The threads of one generation of a node: its kernels and the network on one event loop, the disk and the lease store on a thread
- * each. Passes tasks to the loop. Thread-safe, except for methods that belong on the loop.
+ * Starts and stops the threads of a node, and lets other threads run tasks on its event loop. The kernels and the
+ * network share the event loop; the disk and the lease store have a thread each. Thread-safe, except for the methods
+ * that must be called on the event loop.
  *
  * <p>A broken invariant stops the node: no kernel gets another event. After any other failure of the event loop or the disk thread,
  * such as an {@code OutOfMemoryError}, the state of the node may be half changed: the node ends at once, as in a crash of the process, and its owner
@@ -47,9 +48,9 @@ public final class NodeLoop {
 
     private static final Log LOG = Log.of(NodeLoop.class);
     private static final long QUERY_MILLIS = 1_000;
-    /** A channel without messages: who has it can follow a change of the members. */
+    /** A channel that carries no messages. A node offers it to signal that it supports changes of the members. */
     private static final String MEMBERS = "regente-members";
-    /** A channel without messages: who has it understands the history of the members. */
+    /** A channel that carries no messages. A node offers it to signal that it understands the membership history. */
     static final String HISTORY = "regente-history";
 
     /**
@@ -61,8 +62,8 @@ public final class NodeLoop {
     public record Sharing(String channel, long periodNanos) {}
 
     /**
-     * Owns a node and its stores. Called on the event loop. After a failure of one of these methods, mostly because there is no
-     * memory, it is called again.
+     * Receives the lifecycle events of a node, and owns its stores. Called on the event loop. If a method throws,
+     * usually for lack of memory, it is called again.
      */
     public interface Owner {
 
@@ -91,9 +92,9 @@ public final class NodeLoop {
     private final MeshConfig config;
     private final EventLoop loop;
     private final RunningNode node;
-    private final NodeShutdown end;
-    /** What completes the future of each submitted task that has not run. */
-    private final Set<Runnable> unanswered = ConcurrentHashMap.newKeySet();
+    private final NodeShutdown shutdown;
+    /** For each submitted task that has not run yet, an action that completes its future with an empty result. */
+    private final Set<Runnable> pendingTasks = ConcurrentHashMap.newKeySet();
 
     /**
      * Creates a node that has not started.
@@ -129,19 +130,19 @@ public final class NodeLoop {
         }
         this.node = new RunningNode(
                 this.config, loop, kernels, sharing, store, callbacks, owner::findDeletedFile, this::fail);
-        this.end = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
+        this.shutdown = new NodeShutdown(this.config.logName(), owner, node, this::markEnded);
     }
 
-    /** Passes the end of the event loop on. */
+    /** Forwards the failure and the end of the event loop to {@link NodeShutdown}. */
     private final class LoopOwner implements EventLoop.Owner {
         @Override
         public void failed(Throwable e) {
-            end.failed(e);
+            shutdown.handleFailure(e);
         }
 
         @Override
         public void ended() {
-            end.finish();
+            shutdown.finish();
         }
     }
 
@@ -221,14 +222,14 @@ public final class NodeLoop {
 
     // --- tasks
 
-    /** The members of the cluster are others from now on. On the loop. */
+    /** Switches to a new list of members. Call it on the event loop. */
     public void changeMembers(Roster members, Map<NodeId, Address> peers, boolean isMember) {
         node.mesh.changeMembers(peers);
         node.watch.changeMembers(members, isMember);
     }
 
-    /** Returns the connected nodes whose version cannot follow a change of the members. On the loop. */
-    public List<NodeId> cannotFollow() {
+    /** Returns the connected peers whose version does not support changes of the members. Call it on the event loop. */
+    public List<NodeId> peersWithoutMembershipSupport() {
         return node.mesh.connectedWithout(MEMBERS);
     }
 
@@ -252,9 +253,12 @@ public final class NodeLoop {
         node.mesh.closeAllLinks(reason);
     }
 
-    /** Lets this node call every peer that it misses, as one whose members can change must. Call it before the start. */
-    public void callAllPeers() {
-        node.mesh.callAllPeers();
+    /**
+     * Makes this node connect to every missing peer, also to those with higher ids. That is needed if the members can
+     * change. Call it before the start.
+     */
+    public void dialAllPeers() {
+        node.mesh.dialAllPeers();
     }
 
     /** Runs a task on the loop. Returns false if the node is not running. */
@@ -273,15 +277,15 @@ public final class NodeLoop {
     public <T> CompletableFuture<Optional<T>> submit(Supplier<T> task) {
         CompletableFuture<Optional<T>> answer = new CompletableFuture<>();
         Runnable giveUp = () -> answer.complete(Optional.empty());
-        unanswered.add(giveUp);
+        pendingTasks.add(giveUp);
         boolean isQueued = run(() -> {
             if (!answer.isDone()) {
                 answer.complete(Optional.of(task.get()));
             }
-            unanswered.remove(giveUp);
+            pendingTasks.remove(giveUp);
         });
         if (!isQueued) {
-            unanswered.remove(giveUp);
+            pendingTasks.remove(giveUp);
             giveUp.run();
         }
         return answer;
@@ -308,7 +312,7 @@ public final class NodeLoop {
         return node.mesh.certificateEnd();
     }
 
-    /** Adds to an explanation what is wrong with the lease store, and what missing connections then mean. */
+    /** Adds to an explanation any problem of the lease store, and a note if no other candidate is connected. */
     public Explanation explainStore(Explanation state, String election, Map<NodeId, String> links) {
         return node.store.explain(state, election, !links.isEmpty() && !links.containsValue(Mesh.CONNECTED));
     }
@@ -322,7 +326,10 @@ public final class NodeLoop {
         return node.watch.compareClocks(tolerance);
     }
 
-    /** Says which measured times are too long for these settings, and which of them to raise; empty if none is. On the loop. */
+    /**
+     * Describes which measured times are too long for these settings, and which setting to raise; empty if all are
+     * short enough. Call it on the event loop.
+     */
     public Optional<String> slowness(ElectionSettings settings, Roster roster) {
         return node.watch.slowness(settings, roster);
     }
@@ -376,26 +383,26 @@ public final class NodeLoop {
         run(() -> {
             if (node.isRunning()) {
                 last.run();
-                // in an event of its own, so that the messages of the last requests leave first
-                loop.execute(() -> end(lingerNanos));
+                // Stop in a separate event, so that the messages of the last requests are sent first.
+                loop.execute(() -> stopAndClose(lingerNanos));
             }
         });
     }
 
-    private void end(long lingerNanos) {
+    private void stopAndClose(long lingerNanos) {
         if (node.isRunning()) {
             node.stop();
-            loop.timer(end::closeAll).start(lingerNanos);
+            loop.timer(shutdown::closeAll).start(lingerNanos);
         }
     }
 
     private void markEnded() {
         node.ended.complete(null);
-        unanswered.forEach(Runnable::run);
-        unanswered.clear();
+        pendingTasks.forEach(Runnable::run);
+        pendingTasks.clear();
     }
 
     private void fail(String reason) {
-        end.stop(reason);
+        shutdown.stop(reason);
     }
 }

@@ -13,7 +13,10 @@ final class NodeShutdown {
     /** Has the name that earlier releases gave it, because operators configure loggers by name. */
     private static final Log LOG = Log.of("dev.regente.election.runtime.NodeEnd");
 
-    /** A node that has failed is closed, and another one started, when there was this much free memory several times in a row. */
+    /**
+     * A failed node is closed and restarted only after {@link #MEMORY_PROBES} test allocations of this size have
+     * succeeded in a row.
+     */
     private static final int MEMORY_PROBE_BYTES = 512 * 1024;
 
     private static final int MEMORY_PROBES = 10;
@@ -30,7 +33,7 @@ final class NodeShutdown {
     private String reason;
 
     private boolean isReported;
-    /** The failure after which another node may take the place of this one, or null. */
+    /** The error that ended this node, after which it may be restarted; null if there was none. */
     private Throwable failure;
 
     private boolean hasWarnedOfDisk;
@@ -46,7 +49,7 @@ final class NodeShutdown {
     /** Stops the node for good, because an invariant is broken or a limit exceeded. */
     void stop(String why) {
         if (node.isRunning()) {
-            // first, because the calls below may call this method again
+            // Set the reason first, because the calls below may call this method again.
             reason = why;
             node.stop();
             report();
@@ -64,11 +67,11 @@ final class NodeShutdown {
     }
 
     /** Ends the node after a failure, as in a crash of the process: its state may be half changed. */
-    void failed(Throwable e) {
-        // first what needs no memory
+    void handleFailure(Throwable e) {
+        // Begin with the steps that need no memory.
         owner.suspend();
         if (node.isRunning()) {
-            node.events.end();
+            node.events.shutDown();
             failure = e;
         }
         awaitMemory();
@@ -90,12 +93,12 @@ final class NodeShutdown {
     }
 
     /**
-     * Fails while there is no lasting memory. A class whose initialization fails for lack of memory can never be used again, so
-     * nothing may be tried before.
+     * Throws {@code OutOfMemoryError} unless ten test allocations in a row succeed. Nothing else may be tried before
+     * that, because a class whose initialization fails for lack of memory can never be used again.
      */
     private void awaitMemory() {
         for (int i = 0; i < MEMORY_PROBES; i++) {
-            // passed on, so that the compiler does not leave it out
+            // The array is passed as an argument, so that the compiler cannot remove the allocation.
             LockSupport.parkNanos(new byte[MEMORY_PROBE_BYTES], MEMORY_PROBE_NANOS);
         }
     }
@@ -112,7 +115,10 @@ final class NodeShutdown {
         owner.ended(failure != null);
     }
 
-    /** Waits until the leadership is released in the lease store, or for a while: then the others wait for its end. */
+    /**
+     * Waits briefly until the leadership is released in the lease store. If that takes too long, the other nodes must
+     * wait until the lease expires.
+     */
     private void awaitStore() {
         try {
             if (!node.store.awaitStop(STORE_MILLIS)) {
@@ -126,7 +132,7 @@ final class NodeShutdown {
         }
     }
 
-    /** Waits for the disk thread. Returns false if it hangs, so that no other process may open the data directory. */
+    /** Waits for the disk thread to end. Returns false if it hangs; the data directory must then stay locked. */
     private boolean awaitDisk() {
         while (true) {
             try {
@@ -145,7 +151,7 @@ final class NodeShutdown {
                     return false;
                 }
             } catch (InterruptedException e) {
-                // nobody but this thread can close the files
+                // Keep waiting, because no other thread can close the files.
             }
         }
     }

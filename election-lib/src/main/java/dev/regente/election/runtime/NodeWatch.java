@@ -18,13 +18,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Watches the clocks and the leaders of a node, and logs them. Used on the event loop only, except for {@link #compareClocks}. */
+/**
+ * Monitors a running node: detects jumps of its clock, compares its clock with those of its peers, and feeds the
+ * {@link LeaderLog}. Used on the event loop only, except for {@link #compareClocks}.
+ */
 final class NodeWatch implements LeaderLog.View {
     private static final Log LOG = Log.of(NodeWatch.class);
     private static final Log LEADER = Log.of("dev.regente.election.leader");
-    /** Leader changes are logged this much later: writing a line can take as long as an election, which is over by then. */
+    /**
+     * The delay before a change of the leader is logged. Writing a line can take as long as an election, so it waits
+     * until the election is over.
+     */
     private static final long LOG_AFTER_NANOS = 50_000_000L;
-    /** For how many timeouts a write counts as recent: longer than any pause between two campaigns. */
+    /** A disk write counts as recent for this many timeouts, which is longer than any pause between two campaigns. */
     private static final int RECENT_WRITE_TIMEOUTS = 20;
 
     private final RunningNode node;
@@ -56,7 +62,7 @@ final class NodeWatch implements LeaderLog.View {
         clockTolerance = tolerance;
         leaderLog = new LeaderLog(
                 node.self, roster, driftPpm, this, line -> LEADER.info("{}", line), line -> LEADER.warn("{}", line));
-        logTimer = node.loop.timer(leaderLog::write);
+        logTimer = node.loop.timer(leaderLog::flush);
     }
 
     void changeMembers(Roster members, boolean isMember) {
@@ -77,7 +83,7 @@ final class NodeWatch implements LeaderLog.View {
     void stop() {
         if (leaderLog != null) {
             logTimer.stop();
-            leaderLog.write();
+            leaderLog.flush();
         }
     }
 
@@ -191,7 +197,7 @@ final class NodeWatch implements LeaderLog.View {
     }
 
     @Override
-    public String whyMute() {
+    public String nonVotingReason() {
         for (KernelHost<?> host : node.hosts()) {
             ElectionKernel election = host.setup().election();
             if (election != null && election.whyMute() != null) {

@@ -19,8 +19,8 @@ import java.util.function.LongSupplier;
  * Asks the connected peers for their wall clocks, and compares these with the one of this node. Used on the event loop only, except
  * for {@link #compare}.
  *
- * <p>A peer's clock was read at a moment of this node's monotonic clock, and is assumed to run on with that. So a change of this
- * node's wall clock shows at once, and the clock of a lost peer still counts.
+ * <p>Each reading is stored with this node's monotonic time, and is extrapolated from there. So a change of this node's wall clock
+ * shows at once, and the clock of a disconnected peer still counts.
  */
 final class PeerClocks implements Mesh.Receiver {
     /** The name of the channel. The name of a kernel has no dot. */
@@ -32,11 +32,11 @@ final class PeerClocks implements Mesh.Receiver {
     private static final long MILLI = 1_000_000;
     /** The largest sensible reading: the end of the year 9999. */
     private static final long MAX_MILLIS = 253_402_300_799_999L;
-    /** How much a reading can be wrong after a while: clocks run at most this much too fast or too slow. */
+    /** The error of a reading grows by its age divided by this number, because clocks drift by at most 0.1 %. */
     private static final long DRIFT_DIVISOR = 1_000;
 
-    /** A peer's clock that is this much further on than it should be was set. */
-    private static final long SET_MILLIS = 1_000;
+    /** If a peer's clock differs from its extrapolated value by more than this, somebody has set it. */
+    private static final long CLOCK_STEP_MILLIS = 1_000;
 
     private final NodeId self;
     private final LongSupplier nanos;
@@ -75,7 +75,7 @@ final class PeerClocks implements Mesh.Receiver {
     }
 
     void linkUp(NodeId peer) {
-        ask(peer);
+        requestTime(peer);
     }
 
     void linkDown(NodeId peer) {
@@ -83,7 +83,9 @@ final class PeerClocks implements Mesh.Receiver {
         roundTripNanos.remove(peer);
     }
 
-    /** The time in which a majority of the voters answered last, counting this node; 0 if too few are connected. */
+    /**
+     * Returns the latest round-trip time to a majority of the voters, including this node; 0 if too few are connected.
+     */
     long majorityRoundTripNanos(Roster roster) {
         return roster.voters().stream()
                 .filter(voter -> voter.equals(self) || roundTripNanos.containsKey(voter))
@@ -94,26 +96,29 @@ final class PeerClocks implements Mesh.Receiver {
                 .orElse(0);
     }
 
-    /** Asks again from time to time. Called about once a second. */
+    /** Requests the time of each peer whose last reading is due for renewal. Called about once a second. */
     void tick() {
         long now = nanos.getAsLong();
         for (NodeId peer : List.copyOf(asked.keySet())) {
             if (now - asked.get(peer) >= INTERVAL_NANOS) {
-                ask(peer);
+                requestTime(peer);
             }
         }
     }
 
-    private void ask(NodeId peer) {
+    private void requestTime(NodeId peer) {
         long now = nanos.getAsLong();
         asked.put(peer, now);
         send.accept(peer, new ByteWriter().u8(ASK).signed(now).toByteArray());
     }
 
-    /** The monotonic clock may have been stopped: what is known is worth nothing, and every peer is asked again. */
+    /**
+     * Discards all readings and asks every peer again. Called when the monotonic clock may have stood still, which
+     * invalidates the readings.
+     */
     void monotonicClockStopped() {
         readings = Map.of();
-        List.copyOf(asked.keySet()).forEach(this::ask);
+        List.copyOf(asked.keySet()).forEach(this::requestTime);
     }
 
     @Override
@@ -133,14 +138,14 @@ final class PeerClocks implements Mesh.Receiver {
             }
             Long sent = asked.get(peer);
             if (sent != null && sent == stamp) {
-                answered(peer, wall, stamp);
+                recordAnswer(peer, wall, stamp);
             }
         }
         // other kinds may come from a newer version
     }
 
-    /** The peer has read its clock between the question and now. */
-    private void answered(NodeId peer, long wall, long sent) {
+    /** Stores a peer's answer. The peer read its clock at some time between the request and now. */
+    private void recordAnswer(NodeId peer, long wall, long sent) {
         long now = nanos.getAsLong();
         roundTripNanos.put(peer, now - sent);
         long half = (now - sent) / 2;
@@ -153,8 +158,9 @@ final class PeerClocks implements Mesh.Receiver {
             if (moved <= explained && last.errorMillisAt(now) < reading.errorMillis()) {
                 return; // the last reading is still the better one
             }
-            if (moved > SET_MILLIS + explained) {
-                // either this clock was set, or the monotonic clock here was stopped: then lost peers look wrong too
+            if (moved > CLOCK_STEP_MILLIS + explained) {
+                // Either the peer's clock was set, or this node's monotonic clock stood still. In the second case the
+                // readings of disconnected peers are wrong too, so drop them.
                 changed.keySet().retainAll(asked.keySet());
             }
         }

@@ -17,8 +17,11 @@ final class Reminder {
         this.delaysNanos = delaysNanos.clone();
     }
 
-    /** Whether to warn now. Call it regularly, also while there is no problem. */
-    boolean isDue(boolean hasProblemNow, long now) {
+    /**
+     * Records whether the problem exists now, and returns whether a warning is due. Call it regularly, also while
+     * there is no problem.
+     */
+    boolean updateAndCheckDue(boolean hasProblemNow, long now) {
         if (hasProblemNow != hasProblem) {
             warnings = 0;
             sinceNanos = now;

@@ -18,8 +18,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What runs on the event loop of a node: the hosts of its kernels, and what they share. Tells them of connections. Used on the loop
- * only, once the node runs.
+ * Holds the components of a running node: the hosts of its kernels, and the network, disk thread and lease store that
+ * they share. Forwards network events to the kernels. Once the node runs, it is used on the event loop only.
  */
 final class RunningNode implements Mesh.Listener {
     final NodeId self;
@@ -90,12 +90,12 @@ final class RunningNode implements Mesh.Listener {
     }
 
     boolean isRunning() {
-        return !events.haveEnded();
+        return !events.isShutDown();
     }
 
     /** Stops all kernels: none gets another event. */
     void stop() {
-        events.end();
+        events.shutDown();
         hosts.forEach(KernelHost::stopTimers);
         if (shared != null) {
             shared.stop();
@@ -136,7 +136,10 @@ final class RunningNode implements Mesh.Listener {
         List.copyOf(hosts()).forEach(host -> host.setup().listener().cloneIsRunning(toldBy));
     }
 
-    /** Whether this kernel runs beside an election that ignores the peer: see {@link ElectionKernel#ignores}. */
+    /**
+     * Returns whether an attached kernel must not talk to this peer, because the node's election ignores the peer. See
+     * {@link ElectionKernel#ignores}.
+     */
     boolean isCutOff(KernelHost<?> kernel, NodeId peer) {
         if (kernel.setup().election() != null) {
             return false;
@@ -160,7 +163,8 @@ final class RunningNode implements Mesh.Listener {
             if (known == identity) {
                 return Mesh.Disk.KNOWN;
             }
-            // a node without a disk is not unknown: it has a new negative identity after each start
+            // A node without a disk gets a new negative identity at each start, which does not count as an unknown
+            // disk.
             if (known != 0 && (known > 0 || identity > 0)) {
                 disk = Mesh.Disk.UNKNOWN;
             }
@@ -183,7 +187,8 @@ final class RunningNode implements Mesh.Listener {
     @Override
     public void linkUp(NodeId peer, String profile) {
         if (isRunning()) {
-            // first, so that this node knows whether its clock is off before the peer's vote can make it the leader
+            // Compare clocks first, so that this node knows whether its clock is wrong before the peer's vote can make
+            // it the leader.
             watch.linkUp(peer);
             hosts.forEach(host -> host.setup().listener().connected(peer, profile));
             hosts.forEach(host -> host.linkUp(peer));
@@ -207,7 +212,7 @@ final class RunningNode implements Mesh.Listener {
     @Override
     public void linkDown(NodeId peer) {
         if (isRunning()) {
-            // the kernels first: a leader may have to be replaced
+            // Tell the kernels first, because a leader may have to be replaced.
             for (KernelHost<?> host : hosts) {
                 host.linkDown(peer);
             }

@@ -73,7 +73,7 @@ final class SharedChannel implements Mesh.Receiver {
     }
 
     private void start(NamedElectionHost host) {
-        // otherwise it was closed before its start
+        // The election may have been closed before it could start.
         if (elections.get(host.name()) == host) {
             host.start(identity);
             for (Connection connection : connections.values()) {

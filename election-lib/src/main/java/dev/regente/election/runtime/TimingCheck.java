@@ -3,7 +3,10 @@ package dev.regente.election.runtime;
 import dev.regente.election.protocol.ElectionSettings;
 import java.util.Optional;
 
-/** Compares measured times with the settings of an election by majority, as the guarantee L1 does. */
+/**
+ * Checks whether the network and the disk are fast enough for the configured timeout and lease. The bounds are those
+ * of the liveness guarantee L1 in {@code docs/concepts/guarantees.md}.
+ */
 final class TimingCheck {
     private static final long MILLI = 1_000_000;
     private static final long STEP_MILLIS = 100;
@@ -26,8 +29,8 @@ final class TimingCheck {
         String timeout = "the timeout (" + settings.timeoutNanos() / MILLI + " ms)";
         String lease = "the lease (" + settings.barrierNanos() / MILLI + " ms)";
         String tooShort = !exceedsLease ? timeout : exceedsTimeout ? timeout + " and " + lease : lease;
-        // L1 allows a write half of the limit. The rest gets half as much again, for clock drift and for times that
-        // vary
+        // Under L1 a write may take half of the limit. The other times get a margin of 50 % for clock drift and
+        // jitter.
         long advisedMillis = ((needed * 3 + writeNanos) / 2 / MILLI / STEP_MILLIS + 1) * STEP_MILLIS;
         return Optional.of("a round trip to a majority takes " + roundTripNanos / MILLI + " ms"
                 + (writeNanos < MILLI ? "" : " and a disk write " + writeNanos / MILLI + " ms")

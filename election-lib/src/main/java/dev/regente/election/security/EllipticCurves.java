@@ -3,7 +3,10 @@ package dev.regente.election.security;
 import java.security.PublicKey;
 import java.security.Security;
 
-/** Up to Java 21, elliptic curves are in a module that {@code jlink} leaves out unless it is named. Good keys then look damaged. */
+/**
+ * Detects a Java runtime without support for elliptic curves. Up to Java 21 that support is in a module which {@code
+ * jlink} omits by default, and valid keys then look damaged.
+ */
 final class EllipticCurves {
     /** What is wrong with such a runtime, and what to do. */
     static final String MISSING =

@@ -84,7 +84,10 @@ final class Pem {
         throw new CredentialException(name + " holds " + problem);
     }
 
-    /** The JDK reads only PKCS #8, and kubeadm, kind and k3s write the forms of RSA and EC, which lack its envelope. */
+    /**
+     * Decodes a private key. The JDK reads only PKCS #8, so the RSA and EC formats that kubeadm, kind and k3s write
+     * are first wrapped in a PKCS #8 envelope.
+     */
     private static PrivateKey privateKey(Block block, PublicKey publicKey, String name) throws CredentialException {
         byte[] der = decode(block, name);
         if (!block.label().equals("PRIVATE KEY")) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /**
  * The data directory of one node, open in one process at a time.
  *
- * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, {@link DiskCopyDetector} that show whether
+ * <p>It contains a lock file, a {@link DirectoryMeta} with its owner and the list of its stores, the marker file of {@link DiskCopyDetector}, which shows whether
  * it was copied, and one file for each store. A
  * listed store must exist and be intact: a directory whose record is missing is refused and never starts again at term 0 (rule
  * R13 in {@code docs/internals/protocol/confirmation.md}). A store is created before it is listed, so a crash in between leaves an unused

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Recognises a data directory that was copied: restored from a backup, moved to another disk, or taken back with its virtual
- * machine. Its records may be older than the last vote of this node.
+ * Detects that a data directory is a copy: restored from a backup, moved to another disk, or rolled back with its
+ * virtual machine. A copy may lack the latest votes of this node.
  *
- * <p>A file made for this contains its own inode number and time of creation, which a copy of the file does not have, and the
+ * <p>A marker file records its own inode number and creation time, which differ in a copy, and the
  * generation id of the virtual machine if the system shows one. The number of the device is not among these marks, because it may
  * change whenever a machine starts. What the system does not show is not compared.
  *
- * <p>The file gets another name at each start and at each regular end of the node. So there are two of them after an older copy was
+ * <p>The marker file is renamed at each start and each graceful shutdown. So there are two such files after an older copy was
  * written over the directory, which changes neither inode nor times.
  */
 final class DiskCopyDetector {
@@ -43,7 +43,10 @@ final class DiskCopyDetector {
     private static final String FORMAT = "regente-marks 1";
     private static final String GENERATION_FILE = "/sys/firmware/qemu_fw_cfg/by_name/etc/vmgenid_guid/raw";
     private static final int MAX_BYTES = 4096;
-    /** A time of change that no copy has by chance. Systems that do not know when a file was created report this instead. */
+    /**
+     * A fixed modification time that no copy has by chance. Systems that do not record a creation time report this
+     * time instead.
+     */
     private static final FileTime CHANGED = FileTime.fromMillis(946_684_800_000L);
 
     private DiskCopyDetector() {}
@@ -69,7 +72,7 @@ final class DiskCopyDetector {
                 if (recorded.keySet().containsAll(present.keySet())) {
                     rename(directory);
                 } else {
-                    // the system shows more than before, for example with a newer Java
+                    // The system reports more attributes than before, for example with a newer Java.
                     replace(files, known);
                 }
                 return known;
@@ -91,7 +94,7 @@ final class DiskCopyDetector {
         }
     }
 
-    /** The files with marks: one, unless another directory was written over this one. */
+    /** Returns the marker files. There is one, unless another directory was copied over this one. */
     static List<Path> find(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> file.getFileName().toString().startsWith(PREFIX))
@@ -100,7 +103,7 @@ final class DiskCopyDetector {
         }
     }
 
-    /** Gives the file another name, so that a copy made before now has one that this directory does not have any more. */
+    /** Renames the marker file, so that the marker in any earlier copy has a different name. */
     static void rename(Path directory) throws IOException {
         for (Path file : find(directory)) {
             AtomicFiles.replace(file, newName(directory));
@@ -108,7 +111,7 @@ final class DiskCopyDetector {
         AtomicFiles.makeDurable(directory);
     }
 
-    /** Gives the file another name at the end of the node. */
+    /** Renames the marker file when the node shuts down. */
     static void closed(Path directory) {
         try {
             rename(directory);
@@ -138,7 +141,7 @@ final class DiskCopyDetector {
         return changed;
     }
 
-    /** The marks of this file, without those that the system does not show. */
+    /** Returns the identifying attributes of this file, as far as the system reports them. */
     private static Map<String, String> marks(Path file) throws IOException {
         Map<String, String> marks = new TreeMap<>();
         BasicFileAttributes attributes = Files.readAttributes(file, BasicFileAttributes.class);
@@ -156,7 +159,7 @@ final class DiskCopyDetector {
         return marks;
     }
 
-    /** Whole seconds, because Java versions differ in how exactly they show a time. */
+    /** Formats a time in whole seconds, because Java versions differ in the precision of file times. */
     private static String seconds(FileTime time) {
         return Long.toString(Math.floorDiv(time.toMillis(), 1000L));
     }

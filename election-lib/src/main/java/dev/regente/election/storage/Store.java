@@ -30,7 +30,10 @@ public interface Store extends AutoCloseable {
         return record;
     }
 
-    /** The number of the last copy of this disk, see {@link dev.regente.election.kernel.Restored#copy}; 0 if there was none. */
+    /**
+     * Returns the random number that was assigned when this disk was last found to be a copy; 0 if it never was. See
+     * {@link dev.regente.election.kernel.Restored#copy}.
+     */
     default long copy() {
         return 0;
     }

@@ -8,7 +8,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file that must stay under its name.
+ * Detects that an open file was deleted or replaced, by comparing the identity of the file at its path.
  *
  * @param key identifies the file, such as its inode; null if the system has nothing of that kind
  */
@@ -30,7 +30,8 @@ record WatchedFile(Path path, @Nullable Object key) {
         } catch (NoSuchFileException e) {
             return true;
         } catch (IOException e) {
-            // such an error may pass, and says nothing about the file. If the disk is broken, the next write fails
+            // Such an error may be temporary, and says nothing about the file. If the disk is broken, the next write
+            // fails.
             return false;
         }
     }

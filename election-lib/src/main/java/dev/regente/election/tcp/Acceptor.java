@@ -19,9 +19,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Accepts connections. A connection is half-open until the caller has sent the greeting of a peer. The number of half-open
- * connections is limited, in total and for each address. At the limit the oldest is closed: peers greet within milliseconds, so
- * this hits silent or slow callers first. Used on the event loop only, except for {@link #open}.
+ * Accepts incoming connections. A connection is half-open until the remote side has sent a peer's greeting. The number
+ * of half-open connections is limited, in total and for each address. At the limit the oldest one is closed: peers
+ * greet within milliseconds, so this hits silent or slow clients first. Used on the event loop only, except for {@link
+ * #open}.
  */
 final class Acceptor {
     /** The limit of half-open connections in total, in addition to one for each peer. */
@@ -114,7 +115,7 @@ final class Acceptor {
                 e);
     }
 
-    /** Returns the port, also after the end. */
+    /** Returns the port, also after {@link #close}. */
     int port() {
         return port;
     }

@@ -12,16 +12,19 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Asks a node of a cluster a question, over a connection that is authenticated like those between nodes. */
+/**
+ * Sends one admin request, such as a change of the members, to a node and waits for the answer. The connection is
+ * authenticated like those between nodes.
+ */
 public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
-    /** The number under which questions are asked. No node has it. */
+    /** The node id that admin clients use. No real node has it. */
     public static final NodeId ASKER = NodeId.of(Integer.MAX_VALUE - 1);
 
     private static final long CHECK_NANOS = 10_000_000;
-    private static final long MOST_SECONDS = 4;
+    private static final long TIMEOUT_SECONDS = 4;
 
     /**
-     * Who asks.
+     * The identity of an admin client.
      *
      * @param certified the nodes that its certificate names; empty without certificates
      * @param host where the connection comes from
@@ -41,7 +44,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
     }
 
     /**
-     * Asks the only peer of this configuration.
+     * Sends a request to the only peer in this configuration, and waits for the answer.
      *
      * @return the answer
      * @throws MeshException if there is none; the message says why
@@ -55,7 +58,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
                 mesh.keyring.load();
                 loop.start();
                 loop.execute(() -> question.dial(mesh));
-                return question.answer.get(MOST_SECONDS, TimeUnit.SECONDS);
+                return question.answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             } finally {
                 loop.stop();
             }
@@ -64,7 +67,7 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
         } catch (ExecutionException e) {
             throw new MeshException(e.getCause().getMessage());
         } catch (TimeoutException e) {
-            throw new MeshException("no answer within " + MOST_SECONDS + " s");
+            throw new MeshException("no answer within " + TIMEOUT_SECONDS + " s");
         }
     }
 
@@ -99,12 +102,12 @@ public final class AdminRequest implements Mesh.Listener, EventLoop.Owner {
 
     @Override
     public void linkUp(NodeId peer, String profile) {
-        // a node answers a question before any greeting
+        // Never called: a node answers an admin request without a greeting, so no link comes up.
     }
 
     @Override
     public void linkDown(NodeId peer) {
-        // see linkUp
+        // Never called, like linkUp.
     }
 
     @Override

@@ -11,8 +11,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * A thread for work that must not delay the event loop: resolving names, reading keys, TLS handshakes. The thread exists only while
- * there is work. A task that fails has an answer too, so that the event loop does not wait for it for ever.
+ * Runs work that must not delay the event loop: resolving names, reading keys, TLS handshakes. The thread exists only
+ * while there is work. A task's failure is reported too, so that the event loop never waits for a result forever.
  */
 final class BackgroundThread {
     private static final int MAX_QUEUED = 64;
@@ -28,7 +28,7 @@ final class BackgroundThread {
         executor.allowCoreThreadTimeOut(true);
     }
 
-    /** Creates one whose tasks do not wait for each other. The caller limits how many run at once. */
+    /** Creates an instance that runs each task on a separate thread. The caller must limit how many run at once. */
     static BackgroundThread forEachTask(String name) {
         return new BackgroundThread(name, Integer.MAX_VALUE, new SynchronousQueue<>());
     }

@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-/** Connects to peers, and retries those with lower ids until it succeeds. Used on the event loop only. */
+/**
+ * Opens outgoing connections to peers. Connections to peers with lower ids are retried until they succeed. Used on the
+ * event loop only.
+ */
 final class Dialler {
     /** Returns the addresses of a host name. May block. */
     interface Resolver {
@@ -75,7 +78,10 @@ final class Dialler {
         }
     }
 
-    /** Looks up the names of peers that do not answer an attempt: their machines may be gone. Called about once a second. */
+    /**
+     * Resolves again the host names of peers that do not answer, because they may have moved. Called about once a
+     * second.
+     */
     void tick() {
         mesh.peers().stream()
                 .filter(peer -> isMissing(peer) && peer.attempt != null)
@@ -92,7 +98,7 @@ final class Dialler {
             PeerAddress.Lookup lookup = address.startLookup(mesh.loop.now());
             if (lookup != null) {
                 Consumer<List<InetAddress>> finish =
-                        result -> mesh.loop.execute(() -> resolved(peer, address, lookup, result));
+                        result -> mesh.loop.execute(() -> handleLookupResult(peer, address, lookup, result));
                 if (!lookups.execute(() -> finish.accept(resolve(lookup.host())), e -> finish.accept(List.of()))) {
                     finish.accept(List.of());
                 }
@@ -108,7 +114,8 @@ final class Dialler {
         }
     }
 
-    private void resolved(Peer peer, PeerAddress address, PeerAddress.Lookup lookup, List<InetAddress> result) {
+    private void handleLookupResult(
+            Peer peer, PeerAddress address, PeerAddress.Lookup lookup, List<InetAddress> result) {
         boolean hasNewTarget = address.finish(lookup, result);
         if (!isMissing(peer)) {
             return;

@@ -11,12 +11,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** The greeting of this node on a new connection, and the check of the other side's greeting. */
+/**
+ * Creates the greeting ({@link Hello}) that this node sends on a new connection, and validates the greeting of the
+ * other side.
+ */
 final class Greeting {
     private static final int MAX_SHOWN = 8;
     private static final int MAX_SHOWN_CHARS = 100;
 
-    /** Stands in the place of the voters once they were changed: then each node tells the others of the newest ones. */
+    /**
+     * The setting that replaces {@link #VOTERS} in the greeting once the members have been changed. The nodes then
+     * exchange the current members in messages, so their configured voters need not match.
+     */
     private static final String MEMBERS = "members";
 
     private static final String VOTERS = "voters";
@@ -28,12 +34,12 @@ final class Greeting {
         this.config = config;
     }
 
-    /** The members are others than those of the configuration from now on. */
+    /** Records that the members have been changed, so that the configured voters are no longer compared. */
     void membersChanged() {
         membersChanged = true;
     }
 
-    /** Whether the members of the sender are others than those of its configuration. */
+    /** Returns whether the sender's members have been changed since it was configured. */
     static boolean hasChangedMembers(Hello hello) {
         return hello.facts().containsKey(MEMBERS);
     }
@@ -73,7 +79,7 @@ final class Greeting {
             return "it speaks protocol version " + hello.version() + ", and " + self + " speaks "
                     + Frames.PROTOCOL_VERSION;
         }
-        String otherCluster = refusalOfCluster(hello.cluster());
+        String otherCluster = checkCluster(hello.cluster());
         if (otherCluster != null) {
             return otherCluster;
         }
@@ -100,9 +106,9 @@ final class Greeting {
         return describeDifferences(hello.from(), hello.facts());
     }
 
-    /** Returns why a node or person of this cluster is refused, or null for that of this node. */
+    /** Returns why a node or admin client of the given cluster is refused; null if that is this node's cluster. */
     @Nullable
-    String refusalOfCluster(String cluster) {
+    String checkCluster(String cluster) {
         return cluster.equals(config.cluster())
                 ? null
                 : "the other side belongs to the cluster '" + cluster + "', but " + config.self() + " belongs to '"
@@ -118,7 +124,7 @@ final class Greeting {
             names.remove(MEMBERS);
         }
         if (config.facts().containsKey("register")) {
-            names.remove("lease"); // the row of the election has that of its holder
+            names.remove("lease"); // leases may differ: the lease store records that of the holder
         }
         List<String> found = new ArrayList<>();
         for (String name : names) {

@@ -9,8 +9,8 @@ import dev.regente.election.wire.Hello;
 import java.util.Set;
 
 /**
- * Decides on a new connection once its other side has introduced itself: it becomes the connection with a peer, or is refused, or gets the
- * answer to an operator's request. Used on the event loop only.
+ * Handles the first message on a new connection. The connection then becomes the link with a peer, is refused, or gets
+ * the answer to an admin request. Used on the event loop only.
  */
 final class Handshakes {
     private static final Log LOG = Log.of(Mesh.class);
@@ -25,9 +25,9 @@ final class Handshakes {
 
     void handleHello(Link link, Hello hello) {
         Peer known = peers.find(hello.from());
-        boolean isRival = known != null && known.isRival(hello);
-        if (!link.dialled() && !isRival && peers.isCalledByThisNode(hello)) {
-            // both have just found each other: one connection is enough
+        boolean isDuplicate = known != null && known.isDuplicate(hello);
+        if (!link.dialled() && !isDuplicate && peers.isDialledByThisNode(hello)) {
+            // Both nodes connected to each other at the same time, and one connection is enough.
             mesh.closeLink(link, "this node is connecting to it already");
             return;
         }
@@ -39,12 +39,12 @@ final class Handshakes {
             refusal = "its key or certificate identifies it as "
                     + link.authentication().provenNodes() + ", but it claims to be " + hello.from();
         }
-        if (refusal == null && isRival) {
-            turnAway(link, known, hello);
+        if (refusal == null && isDuplicate) {
+            rejectDuplicate(link, known, hello);
             return;
         }
         if (refusal == null) {
-            refusal = refusalOfDisk(hello, mayBeUnknown);
+            refusal = checkDisk(hello, mayBeUnknown);
         }
         if (refusal != null) {
             refuse(link, hello.from(), refusal);
@@ -80,25 +80,27 @@ final class Handshakes {
     }
 
     /**
-     * Keeps the connected process, and probes it. If it is dead, its connection ends, and the next attempt of the other one succeeds. So neither
-     * a clone nor a delayed greeting displaces a live process.
+     * Rejects a second process that claims a connected peer's id and disk, and probes the connected process. If that
+     * one is dead, its connection closes, and the second process succeeds at its next attempt. So neither a clone nor
+     * a delayed greeting can displace a live process.
      */
-    private void turnAway(Link link, Peer peer, Hello rival) {
+    private void rejectDuplicate(Link link, Peer peer, Hello duplicate) {
         peer.link.probe(mesh.config.times().answerNanos());
-        if (peer.hasOutlived(rival)) {
-            refuse(link, peer.id, cloneIsConnected(peer.id));
+        if (peer.recordDuplicateAndCheckAlive(duplicate)) {
+            refuse(link, peer.id, cloneRefusal(peer.id));
         } else {
             mesh.closeLink(link, "another process of it may still be connected");
         }
     }
 
-    private static String cloneIsConnected(NodeId id) {
+    /** The refused node compares this text to recognise that it has a clone, so the text must never change. */
+    private static String cloneRefusal(NodeId id) {
         return "another process is connected with the id and a copy of the data of " + id + ": stop one of them";
     }
 
     /** Closes the connection with an unknown disk, because the peer's known disk has connected. */
     private void closeUnknownDisk(Peer peer, Link unknown) {
-        String reason = anotherIsConnected(peer.id);
+        String reason = duplicateIdRefusal(peer.id);
         warnOfRefusal(unknown, peer.id, reason);
         unknown.send(Frames.CONTROL, Control.refused(reason));
         unknown.closeGracefully();
@@ -107,8 +109,8 @@ final class Handshakes {
     }
 
     /** Returns why a process is refused, or null. A second process with the id of a peer may have another data directory. */
-    private String refusalOfDisk(Hello hello, boolean mayBeUnknown) {
-        Peer peer = peers.caller(hello.from(), mayBeUnknown);
+    private String checkDisk(Hello hello, boolean mayBeUnknown) {
+        Peer peer = peers.findOrAdd(hello.from(), mayBeUnknown);
         if (peer == null) {
             return "there are too many nodes";
         }
@@ -116,12 +118,12 @@ final class Handshakes {
                 && peer.link.hello().identity() != hello.identity()
                 && (mesh.disk(hello) != Mesh.Disk.KNOWN || mesh.disk(peer.link.hello()) == Mesh.Disk.KNOWN)) {
             peer.link.probe(mesh.config.times().answerNanos());
-            return anotherIsConnected(hello.from());
+            return duplicateIdRefusal(hello.from());
         }
         return null;
     }
 
-    private static String anotherIsConnected(NodeId id) {
+    private static String duplicateIdRefusal(NodeId id) {
         return "another process is connected as " + id + ": two nodes must not have one id";
     }
 
@@ -161,14 +163,14 @@ final class Handshakes {
         // anybody can send a refusal before the authentication
         boolean isAuthenticated = link.state() == Link.State.GREETING || link.state() == Link.State.UP;
         mesh.closeLink(link, "it refused: " + Warnings.printable(reason));
-        if (peer != null && isAuthenticated && reason.equals(cloneIsConnected(mesh.config.self()))) {
+        if (peer != null && isAuthenticated && reason.equals(cloneRefusal(mesh.config.self()))) {
             mesh.listener.cloneIsRunning(peer.id);
         }
     }
 
-    /** Answers a question to a node of this cluster, and closes the connection. */
+    /** Answers an admin request, and closes the connection. */
     void answer(Link link, String cluster, String question) {
-        String refusal = mesh.greeting.refusalOfCluster(cluster);
+        String refusal = mesh.greeting.checkCluster(cluster);
         if (refusal != null) {
             refuse(link, AdminRequest.ASKER, refusal);
             return;

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 
-/** One TCP connection, from its first packet to its end. Used on the event loop only. */
+/**
+ * One TCP connection to a peer or an admin client, from connecting through authentication to closing. Used on the
+ * event loop only.
+ */
 final class Link implements EventLoop.Selected {
     private static final long CLOSE_TIMEOUT_NANOS = 200_000_000L;
     private static final int MAX_READS = 4;
@@ -328,7 +331,7 @@ final class Link implements EventLoop.Selected {
         switch (reader.u8()) {
             case Control.KEY_OPEN, Control.KEY_ACCEPT, Control.KEY_PROOF -> authentication.handleHandshake(payload);
             case Control.HELLO -> {
-                if (isUnproven()) {
+                if (refuseIfUnauthenticated()) {
                     return;
                 }
                 if (state != State.GREETING || hello != null) {
@@ -338,7 +341,7 @@ final class Link implements EventLoop.Selected {
                 mesh.handshakes.handleHello(this, hello);
             }
             case Control.QUESTION -> {
-                if (isUnproven()) {
+                if (refuseIfUnauthenticated()) {
                     return;
                 }
                 if (state != State.GREETING || dialled) {
@@ -369,8 +372,11 @@ final class Link implements EventLoop.Selected {
         }
     }
 
-    /** Refuses somebody who speaks before having proven the key. Returns whether it did. */
-    private boolean isUnproven() {
+    /**
+     * Refuses the other side if it sends a request before it has proven the shared key. Returns true if the frame must
+     * be ignored.
+     */
+    private boolean refuseIfUnauthenticated() {
         if (state == State.PROVING) {
             mesh.handshakes.refuse(
                     this,
@@ -381,7 +387,7 @@ final class Link implements EventLoop.Selected {
         return state != State.GREETING && state != State.UP;
     }
 
-    /** The greeting was accepted. */
+    /** Marks the connection as up, after the greeting has been accepted. */
     void established() {
         state = State.UP;
         peer = hello.from();
@@ -430,7 +436,7 @@ final class Link implements EventLoop.Selected {
         if (!out.add(number, payload)) {
             return false;
         }
-        // not for control frames: two idle sides would probe each other for ever
+        // Control frames expect no answer. Otherwise two idle sides would probe each other forever.
         unanswered |= number != Frames.CONTROL;
         flushAfterEvent();
         return true;

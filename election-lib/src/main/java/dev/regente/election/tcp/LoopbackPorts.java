@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class LoopbackPorts {
     private static final int LOWEST = 20_000;
     private static final int HIGHEST = 32_000;
-    private static final int MOST_RESERVED = 200;
+    private static final int MAX_RESERVED = 200;
 
     /** The locks of the ports that this process found last, oldest first. They end with the process. */
     private static final Deque<FileLock> RESERVED = new ArrayDeque<>();
@@ -68,7 +68,10 @@ public final class LoopbackPorts {
         return peers(find(count));
     }
 
-    /** Returns peers on ports that the system chooses, for nodes that do not restart. No program expects to get such a port. */
+    /**
+     * Returns peers on ephemeral ports, for nodes that never restart. Such ports do not collide with the fixed ports
+     * of other programs.
+     */
     public static String ephemeralPeers(int count) throws IOException {
         Set<Integer> ports = new HashSet<>();
         while (ports.size() < count) {
@@ -102,7 +105,7 @@ public final class LoopbackPorts {
                 return false;
             }
             RESERVED.add(lock);
-            if (RESERVED.size() > MOST_RESERVED) {
+            if (RESERVED.size() > MAX_RESERVED) {
                 RESERVED.remove().release();
             }
             return true;

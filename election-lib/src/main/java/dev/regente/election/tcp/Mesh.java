@@ -62,20 +62,25 @@ public final class Mesh {
         /** The connection with a peer was lost. */
         void linkDown(NodeId peer);
 
-        /** A peer has refused this node, because it is connected with another live process of the same disk. */
+        /**
+         * Called when a peer has refused this node, because another live process with a copy of the same data
+         * directory is connected to that peer.
+         */
         default void cloneIsRunning(NodeId toldBy) {}
 
-        /** Answers a question of somebody who has proven to belong to the cluster; empty if nobody here can. */
+        /**
+         * Answers the request of an authenticated admin client. Returns an empty text if this node cannot handle it.
+         */
         default String asked(String question, AdminRequest.Asker asker) {
             return "";
         }
 
-        /** What to ask in place of a greeting; null for a node. */
+        /** Returns the admin request to send instead of a greeting; null if this side is a node. */
         default @Nullable String question() {
             return null;
         }
 
-        /** The other side has answered the {@link #question}. */
+        /** Receives the answer to the admin request that {@link #question} returned. */
         default void answered(String answer) {}
     }
 
@@ -191,16 +196,16 @@ public final class Mesh {
                 peer.link.tick(MAX_SILENT_TICKS, config.times().answerNanos());
             }
         }
-        peers.tidy();
-        peers.callMissing();
+        peers.removeUnlisted();
+        peers.dialMissing();
         dialler.tick();
         keyring.tick();
         ticker.start(config.times().tickNanos());
     }
 
     /**
-     * Replaces the list of peers, which other nodes can join and leave from now on. The list may be old: whoever proves the shared key is
-     * accepted too.
+     * Replaces the list of peers, and allows nodes to join and leave from now on. The list may be outdated, so any
+     * node that proves the shared key is accepted too.
      *
      * @throws IllegalStateException without a key or certificates
      */
@@ -223,11 +228,11 @@ public final class Mesh {
     }
 
     /**
-     * Lets this node also call a missing peer with a higher id. Once members can change, that peer may not know this node: it has an old
-     * disk, or has removed this node.
+     * Makes this node also dial missing peers with higher ids. If the members can change, such a peer may not know
+     * this node, because it has an old disk or has removed this node.
      */
-    public void callAllPeers() {
-        peers.callAll();
+    public void dialAllPeers() {
+        peers.dialAll();
     }
 
     /** Whether this peer is connected and has this channel. */

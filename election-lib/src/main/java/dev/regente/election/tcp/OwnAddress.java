@@ -13,8 +13,9 @@ public final class OwnAddress {
     private OwnAddress() {}
 
     /**
-     * Returns the address for others: that at which the node listens; or, if it listens at all addresses of this machine, that of the
-     * machine's name, the first one of an interface, or loopback. Blocks while a name is resolved.
+     * Returns the address to advertise, which is normally the one on which the node listens. For a wildcard address,
+     * returns the first usable one of: the address of the machine's name, an address of a network interface, and
+     * loopback. Blocks while a name is resolved.
      *
      * @param bind where the node listens
      * @param port the port that it has got
@@ -40,7 +41,7 @@ public final class OwnAddress {
                 }
             }
         } catch (IOException e) {
-            // a machine without a network
+            // The machine has no network, so fall back to loopback.
         }
         return new Address("127.0.0.1", port);
     }

@@ -7,8 +7,9 @@ import java.util.ArrayDeque;
 import java.util.function.LongSupplier;
 
 /**
- * Holds back the messages of attached protocols, so that those of the election overtake them. They enter the frames of the connection
- * in their order, as the {@link SendWindow} permits, and in {@link Parts} if the peer can join those. Used on the event loop only.
+ * Delays the messages of attached protocols, so that election messages can overtake them. Messages are released in
+ * order as the {@link SendWindow} permits. Large ones are split into {@link Parts} if the peer supports that. Used on
+ * the event loop only.
  */
 final class PacedQueue {
     private static final class Message {
@@ -29,7 +30,7 @@ final class PacedQueue {
 
     /** The number of the channel for parts; 0 if messages must stay whole. */
     private int partsChannel;
-    /** How much of the first message has left as parts. */
+    /** How many bytes of the first message have been sent as parts. */
     private int offset;
 
     private int waitingBytes;

@@ -14,22 +14,25 @@ import org.jspecify.annotations.Nullable;
 
 /** The state of one peer, and of the connection with it. Used on the event loop only. */
 final class Peer {
-    private static final int MOST_RIVALS = 8;
+    private static final int MAX_DUPLICATES = 8;
     private static final long FIRST_BACK_OFF_NANOS = 20_000_000;
     private static final long MAX_BACK_OFF_NANOS = 250_000_000;
 
     final NodeId id;
     /**
-     * The listed address, then the one of the settings if that differs. Empty for a peer that has connected before it was listed, which is not
-     * dialled.
+     * The address in the list of members, followed by the configured address if that differs. Empty for a peer that
+     * connected before it was listed; such a peer is never dialled.
      */
     final List<PeerAddress> addresses;
 
-    /** Whether this is no peer any more. */
+    /** Whether this peer has been removed from the list. */
     boolean isForgotten;
 
-    /** By session, other processes that have greeted as this peer, and how many probes {@link #link} had answered by then. */
-    private final Map<Long, Long> rivals = new HashMap<>();
+    /**
+     * Other processes that have claimed to be this peer, by session. The value is the number of probes that {@link
+     * #link} had answered when each first greeted.
+     */
+    private final Map<Long, Long> duplicates = new HashMap<>();
 
     /** Starts the next attempt to connect; null if the peer is the one that dials. */
     LoopTimer redial;
@@ -52,7 +55,10 @@ final class Peer {
     /** Why there is no connection, in a few words. */
     String problem = "not connected yet";
 
-    /** Whether a failed call leaves {@link #problem} as it is, because the peer should call and accepts no call. */
+    /**
+     * Whether a failed dial leaves {@link #problem} unchanged. That is so if the peer is the side that should dial,
+     * and rejects connections from this node.
+     */
     boolean keepsProblem;
 
     /** The last refusal that was logged. It is logged again only after a successful connection. */
@@ -68,7 +74,7 @@ final class Peer {
         this.addresses = addresses.stream().map(PeerAddress::new).toList();
     }
 
-    /** Whether this is the peer's address; null if it has none. */
+    /** Returns whether the peer's first address is the given one, which may be null. */
     boolean isAt(@Nullable Address listed) {
         return !addresses.isEmpty() && addresses.get(0).address.equals(listed);
     }
@@ -101,7 +107,8 @@ final class Peer {
             return null;
         }
         if (!hasTargetWorked || !targets.contains(target)) {
-            // not by position: a name server may change the order with each answer
+            // Track tried addresses by value and not by index, because a name server may change their order with each
+            // answer.
             if (tried.containsAll(targets)) {
                 tried.clear();
             }
@@ -128,28 +135,34 @@ final class Peer {
         if (attempt == established) {
             hasTargetWorked = true;
             tried.clear();
-            addresses.forEach(address -> address.worked(target));
+            addresses.forEach(address -> address.recordSuccess(target));
         }
-        rivals.clear();
+        duplicates.clear();
         attempt = attempt == established ? null : attempt;
         backOffNanos = FIRST_BACK_OFF_NANOS;
         loggedRefusal = null;
         keepsProblem = false;
     }
 
-    /** Whether this greeting is of another process than the connected one, with the same disk or a copy of it. */
-    boolean isRival(Hello hello) {
+    /**
+     * Returns whether this greeting comes from a second process with the same disk as the connected one, or with a
+     * copy of it.
+     */
+    boolean isDuplicate(Hello hello) {
         return link != null
                 && link.hello().identity() == hello.identity()
                 && link.hello().session() != hello.session();
     }
 
-    /** Notes a rival. Returns whether the connected process has run since that first greeted, so that the rival is no restart of it. */
-    boolean hasOutlived(Hello rival) {
-        if (rivals.size() >= MOST_RIVALS && !rivals.containsKey(rival.session())) {
-            rivals.clear();
+    /**
+     * Records a second process that claims to be this peer. Returns whether the connected process has answered probes
+     * since the second one first greeted, which proves that the second is a clone and not a restart.
+     */
+    boolean recordDuplicateAndCheckAlive(Hello duplicate) {
+        if (duplicates.size() >= MAX_DUPLICATES && !duplicates.containsKey(duplicate.session())) {
+            duplicates.clear();
         }
-        long before = rivals.computeIfAbsent(rival.session(), any -> link.answeredProbes());
+        long before = duplicates.computeIfAbsent(duplicate.session(), any -> link.answeredProbes());
         // the first answer may have been on its way already
         return link.answeredProbes() > before + 1;
     }

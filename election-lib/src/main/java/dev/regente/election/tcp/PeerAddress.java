@@ -7,14 +7,23 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One address of a peer, and what the look-ups of its name have found. Looks nothing up itself. Used on the event loop only. */
+/**
+ * One address of a peer, with the results of resolving its host name. The {@link Dialler} performs the look-ups. Used
+ * on the event loop only.
+ */
 final class PeerAddress {
     static final long LOOKUP_INTERVAL_NANOS = 500_000_000;
 
-    /** A look-up that hangs asks again only after about five seconds, so further ones run beside it. */
+    /**
+     * The limit of concurrent look-ups. A resolver retries a lost query only after about five seconds, so new look-ups
+     * start while one hangs.
+     */
     static final int MOST_RUNNING = 10;
 
-    /** Enough spellings for the 30 s for which a JVM remembers an address. */
+    /**
+     * How many letters {@link #respell} varies. That gives enough spellings for the 30 s during which the JVM caches
+     * an address.
+     */
     private static final int RESPELLED_LETTERS = 6;
 
     /** A look-up of this spelling of the name. Later ones have higher numbers. */
@@ -51,8 +60,10 @@ final class PeerAddress {
                 .toList();
     }
 
-    /** The peer has answered at this target, which may be of another of its addresses. */
-    void worked(InetSocketAddress target) {
+    /**
+     * Records that the peer has answered at this target. Ignores a target that belongs to another address of the peer.
+     */
+    void recordSuccess(InetSocketAddress target) {
         if (targets().contains(target)) {
             lastWorking = target.getAddress();
         }
@@ -80,11 +91,12 @@ final class PeerAddress {
         running++;
         startedNanos = now;
         started++;
-        // every other one is spelled as given, because some systems compare the names of their hosts file exactly
+        // Every second look-up uses the original spelling, because some systems match the names in their hosts file
+        // case-sensitively.
         return new Lookup(started, started % 2 == 1 ? address.host() : respell(address.host(), started / 2));
     }
 
-    /** Takes the result of a look-up, which is empty if it has failed. Returns whether there is a target that is new. */
+    /** Stores the result of a look-up, which is empty if it failed. Returns whether it found a new target. */
     boolean finish(Lookup lookup, List<InetAddress> result) {
         running--;
         if (lookup.number() < newestAnswer) {

@@ -123,7 +123,7 @@ final class PeerAuthentication {
                 .thread()
                 .execute(
                         () -> continueTls(channel),
-                        // a peer may have caused it, so that it must not harm more than this connection
+                        // A peer may have caused the error, so it must affect only this connection.
                         e -> mesh.loop.execute(() -> tlsFailed(new IOException("its TLS handshake failed: " + e, e))));
         if (!accepted) {
             mesh.closeLink(link, "too many TLS handshakes at a time");

@@ -11,16 +11,19 @@ import org.jspecify.annotations.Nullable;
 
 /** The peers of a node: configured ones, or a list that changes while the node runs. Used on the event loop only. */
 final class PeerList {
-    /** The most peers on a list that changes. Configured lists are as short. */
-    private static final int MOST = 64;
+    /** The maximum number of peers in a changing list. Configured lists have the same limit. */
+    private static final int MAX_PEERS = 64;
 
-    /** A peer with a higher id has this many ticks to call before it is called. */
-    private static final int TICKS_BEFORE_CALL = 2;
+    /**
+     * A peer with a higher id normally dials this node. After this many ticks without a connection, this node dials
+     * it.
+     */
+    private static final int TICKS_BEFORE_DIAL = 2;
 
     private final Mesh mesh;
     private final Map<NodeId, Peer> byId = new TreeMap<>();
     private boolean isChanging;
-    private boolean callsAll;
+    private boolean dialsAll;
     /** The last list; empty if the peers are those of the configuration. */
     private Map<NodeId, Address> list = Map.of();
 
@@ -30,9 +33,8 @@ final class PeerList {
     }
 
     private Peer add(NodeId id, @Nullable Address address) {
-        // The stored members may be older than the settings, as when all machines have got new addresses. The settings
-        // only say where
-        // else to look: the greeting and the rules for disks decide whether the member is there
+        // The stored address may be older than the configured one, for example when all machines have new addresses,
+        // so try both. The greeting and the disk checks decide whether the right member answers.
         List<Address> addresses = address == null
                 ? List.of()
                 : Stream.of(address, mesh.config.peers().getOrDefault(id, address))
@@ -58,7 +60,7 @@ final class PeerList {
         return byId.values();
     }
 
-    /** Whether callers may be unknown, since the list may be older than they. */
+    /** Returns whether unlisted peers may connect, because they may have joined after this list was read. */
     boolean isChanging() {
         return isChanging;
     }
@@ -78,7 +80,7 @@ final class PeerList {
             }
         }
         listed.forEach((id, address) -> {
-            if (!byId.containsKey(id) && !id.equals(mesh.config.self()) && byId.size() < MOST) {
+            if (!byId.containsKey(id) && !id.equals(mesh.config.self()) && byId.size() < MAX_PEERS) {
                 Peer peer = add(id, address);
                 if (peer.redial != null || isFirst) {
                     mesh.dialler().dial(peer);
@@ -88,25 +90,25 @@ final class PeerList {
     }
 
     /** Forgets the peers that have left the list and are connected no more. */
-    void tidy() {
+    void removeUnlisted() {
         if (isChanging && byId.values().stream().anyMatch(peer -> peer.link == null && !peer.isAt(list.get(peer.id)))) {
             replace(list);
         }
     }
 
-    void callAll() {
-        callsAll = true;
+    void dialAll() {
+        dialsAll = true;
     }
 
-    /** Calls the missing peers that should call this node. Called with each tick. */
-    void callMissing() {
-        // a caller that has not greeted yet may be the missing peer, on a slow link
+    /** Dials the missing peers that would normally dial this node. Called at each tick. */
+    void dialMissing() {
+        // An incoming connection that has not greeted yet may be the missing peer on a slow link, so wait longer.
         MeshConfig.Times times = mesh.config.times();
-        long mostTicks = Math.max(TICKS_BEFORE_CALL, times.greetingNanos() / times.tickNanos());
-        long dueTicks = mesh.links().stream().anyMatch(Link::isHalfOpen) ? mostTicks : TICKS_BEFORE_CALL;
+        long mostTicks = Math.max(TICKS_BEFORE_DIAL, times.greetingNanos() / times.tickNanos());
+        long dueTicks = mesh.links().stream().anyMatch(Link::isHalfOpen) ? mostTicks : TICKS_BEFORE_DIAL;
         for (Peer peer : List.copyOf(byId.values())) {
             peer.missingTicks = peer.link == null ? Math.min(peer.missingTicks + 1, mostTicks) : 0;
-            if (callsAll && peer.redial == null && peer.missingTicks >= dueTicks) {
+            if (dialsAll && peer.redial == null && peer.missingTicks >= dueTicks) {
                 peer.keepsProblem = !isChanging;
                 mesh.dialler().dial(peer);
             }
@@ -123,25 +125,31 @@ final class PeerList {
         }
     }
 
-    /** Whether the call of this peer is not needed, because this node has the higher id and makes the connection. */
-    boolean isCalledByThisNode(Hello caller) {
+    /**
+     * Returns whether this incoming connection is redundant, because this node has the higher id and opens the
+     * connection itself.
+     */
+    boolean isDialledByThisNode(Hello caller) {
         Peer peer = find(caller.from());
         if (peer == null || peer.redial == null) {
             return false;
         }
-        if (callsAll && !isChanging && !Greeting.hasChangedMembers(caller)) {
-            // it only looks whether the members were changed
+        if (dialsAll && !isChanging && !Greeting.hasChangedMembers(caller)) {
+            // The peer dials only to find out whether the members have changed.
             return true;
         }
-        // both have called at once, and the call of this node was the quicker one
+        // Both nodes dialled at the same time, and this node's connection came first.
         boolean isConnected = peer.link != null && peer.link.hello().session() == caller.session();
-        return (callsAll && isConnected) || ((isChanging || callsAll) && peer.attempt != null);
+        return (dialsAll && isConnected) || ((isChanging || dialsAll) && peer.attempt != null);
     }
 
-    /** Returns the peer that has called. One that has proven the shared key may be missing on the list. */
+    /**
+     * Returns the peer of an incoming connection, and adds it if it is unlisted and that is allowed. Returns null
+     * otherwise.
+     */
     @Nullable
-    Peer caller(NodeId id, boolean mayBeUnknown) {
+    Peer findOrAdd(NodeId id, boolean mayBeUnknown) {
         Peer known = byId.get(id);
-        return known == null && mayBeUnknown && byId.size() < MOST ? add(id, null) : known;
+        return known == null && mayBeUnknown && byId.size() < MAX_PEERS ? add(id, null) : known;
     }
 }

@@ -3,9 +3,10 @@ package dev.regente.election.tcp;
 import java.util.ArrayDeque;
 
 /**
- * Limits the bytes of attached protocols that are on their way over one connection, because a heartbeat has to wait behind them. They
- * may lie in the buffers of sockets, routers and proxies, so only the peer can tell that they have arrived: it answers the probes that
- * follow them, in their order. The window is what the link carries in its shortest round trip, and in 50 ms more.
+ * Limits how many bytes of attached protocols are in flight on one connection, because a heartbeat has to wait behind
+ * them. These bytes may sit in the buffers of sockets, routers and proxies, so only the peer can confirm their
+ * arrival. It does so by answering, in order, the probes that follow them. The window is the amount that the link
+ * carries in its shortest round trip plus 50 ms.
  *
  * <p>Reads no clock: times are arguments, in nanoseconds.
  */
@@ -14,18 +15,24 @@ final class SendWindow {
 
     /** How long a heartbeat should wait at most. */
     private static final long TARGET_DELAY_NANOS = 50_000_000;
-    /** The most that waits, however fast the link has been: it may become narrow at any moment. */
+    /**
+     * The maximum number of bytes that may wait in buffers, however fast the link has been, because it can slow down
+     * at any moment.
+     */
     private static final int MAX_WAITING_BYTES = 32 * 1024;
-    /** This much of a round trip is the work of the two nodes, during which bytes wait and do not travel. */
+    /** The part of a round trip that is assumed to be processing time on the two nodes, and not travel time. */
     private static final long PROCESSING_NANOS = 1_000_000;
     /** After this time the shortest round trip is measured again, as the route may have changed, and an answer counts as lost. */
     private static final long EXPIRY_NANOS = 10_000_000_000L;
 
-    /** Less than the smallest window, so that it never closes without a probe. */
+    /**
+     * A probe is sent after this many bytes. That is less than the smallest window, so a full window always has a
+     * probe in flight.
+     */
     private static final int BYTES_PER_PROBE = MIN_BYTES / 2;
 
     /**
-     * A probe without an answer.
+     * A probe that has not been answered yet.
      *
      * @param sentBytes all bytes before it
      * @param aheadBytes those of them that were not known to have arrived when it was sent
@@ -77,7 +84,8 @@ final class SendWindow {
         long tripNanos = Math.max(1, nowNanos - probe.atNanos());
         boolean metNoQueue = probe.aheadBytes() <= 2 * MIN_BYTES;
         if (tripNanos <= shortestTripNanos || (metNoQueue && nowNanos - shortestTripAtNanos > EXPIRY_NANOS)) {
-            // the bytes that travel stay the same: a rate from the old route says nothing about the new one
+            // Keep the number of bytes in flight constant, because the rate of the old route says nothing about the
+            // new one.
             bytesPerNano *= Math.min(1, (double) shortestTripNanos / tripNanos);
             shortestTripNanos = tripNanos;
             shortestTripAtNanos = nowNanos;
@@ -88,7 +96,10 @@ final class SendWindow {
         bytesPerNano = isCongested ? measured : Math.max(bytesPerNano, measured);
     }
 
-    /** Gives up old probes. A peer whose queue is full drops its answers, and the window must not stay closed for that. */
+    /**
+     * Treats old probes as answered. A peer whose queue is full drops its answers, and that must not keep the window
+     * closed.
+     */
     void expireProbes(long nowNanos) {
         while (!probes.isEmpty() && nowNanos - probes.element().atNanos() > EXPIRY_NANOS) {
             arrivedBytes = probes.remove().sentBytes();

@@ -7,7 +7,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Logs each warning once: a peer that retries four times a second must not fill the log. Used on the event loop only. */
+/**
+ * Logs each network warning only once, so that a peer that retries four times a second does not fill the log. Used on
+ * the event loop only.
+ */
 final class Warnings {
     /** The source of warnings about unknown callers. */
     static final String UNKNOWN_CALLERS = "strangers";
@@ -29,7 +32,7 @@ final class Warnings {
     }
 
     void warn(String source, String text) {
-        // the remote port changes with each attempt, which is no new warning
+        // Ignore the remote address when comparing warnings, because its port changes with each attempt.
         String key = text.replaceAll("/?[0-9.:\\[\\]a-f]*:\\d+", "");
         Set<String> sameSource = logged.computeIfAbsent(source, any -> new TreeSet<>());
         if (sameSource.size() < MAX_REMEMBERED && sameSource.add(key)) {

@@ -169,7 +169,7 @@ public final class ServerTls {
         return context;
     }
 
-    /** Returns the time at which the certificate expires, or before it an intermediate one or that of its authority. */
+    /** Returns the earliest expiry in the certificate chain, including intermediate certificates and the authority. */
     public Instant validUntil() {
         return expiry.end();
     }

@@ -23,7 +23,7 @@ public final class Control {
     /** The proof of the dialling side. */
     public static final int KEY_PROOF = 7;
 
-    /** In place of a greeting: the name of a cluster, and a question or request as a text. */
+    /** An admin request, sent instead of a greeting: the name of the cluster, and the request as a text. */
     public static final int QUESTION = 8;
 
     /** The answer to {@link #QUESTION}, as a text. The sender then closes the connection. */

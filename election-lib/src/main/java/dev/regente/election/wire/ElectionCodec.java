@@ -126,11 +126,11 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         } else if (body instanceof Alive it) {
             out.u8(ALIVE).unsigned(it.toBoot()).signed(it.round()).signed(it.withinNanos());
         } else if (body instanceof Cannot it) {
-            out.u8(CANNOT).unsigned(it.toBoot()).signed(it.round()).text(cut(it.reason()));
+            out.u8(CANNOT).unsigned(it.toBoot()).signed(it.round()).text(truncate(it.reason()));
         } else if (body instanceof HandOffRequest it) {
             out.u8(HAND_OFF_REQUEST).unsigned(it.term());
         } else if (body instanceof HandOffDeclined it) {
-            out.u8(HAND_OFF_DECLINED).unsigned(it.toBoot()).unsigned(it.term()).text(cut(it.reason()));
+            out.u8(HAND_OFF_DECLINED).unsigned(it.toBoot()).unsigned(it.term()).text(truncate(it.reason()));
         } else if (body instanceof HandOff it) {
             out.u8(HAND_OFF).unsigned(it.term()).unsigned(it.nextTerm());
         } else if (body instanceof Resigned it) {
@@ -145,7 +145,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
                     .unsigned(it.promisedTerm())
                     .signed(it.leaseNanos());
         } else if (body instanceof ReplaceRefused it) {
-            out.u8(REPLACE_REFUSED).unsigned(it.toBoot()).text(cut(it.reason()));
+            out.u8(REPLACE_REFUSED).unsigned(it.toBoot()).text(truncate(it.reason()));
         } else if (body instanceof RingMessage it) {
             out.u8(RING_MESSAGE)
                     .unsigned(KINDS.indexOf(it.kind()))
@@ -246,14 +246,14 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
             case HOLDS_ROW -> new HoldsRow(row(in), in.signed());
             case RELEASES_ROW -> new ReleasesRow(row(in), in.node());
             case INTRODUCTION -> new Introduction(priority(in), in.flag(), term(in));
-            case MARKED -> new Marked(new Configuration.Id(term(in), term(in)), unmarked(in));
+            case MARKED -> new Marked(new Configuration.Id(term(in), term(in)), readUnmarkedBody(in));
             case NEW_MEMBERS -> new NewMembers(configuration(in), 0);
             case MEMBERS_WITH_HISTORY -> new NewMembers(configuration(in).with(history(in)), in.fixed64());
             default -> throw new MalformedMessage("a message of the unknown kind " + kind);
         };
     }
 
-    private static Body unmarked(ByteReader in) throws MalformedMessage {
+    private static Body readUnmarkedBody(ByteReader in) throws MalformedMessage {
         Body body = read(in);
         if (body instanceof Marked) {
             throw new MalformedMessage("a message with two membership versions");
@@ -433,7 +433,7 @@ public final class ElectionCodec implements MessageCodec<ElectionMessage> {
         return term;
     }
 
-    private static String cut(String reason) {
+    private static String truncate(String reason) {
         return reason.length() <= MAX_REASON_CHARS ? reason : reason.substring(0, MAX_REASON_CHARS);
     }
 }

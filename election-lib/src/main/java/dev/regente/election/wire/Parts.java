@@ -5,9 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.util.Optional;
 
 /**
- * Cuts a large message into parts, between which heartbeats can pass, and joins them again. A part is the payload of a frame on the
- * channel {@link #CHANNEL}: {@code channel(1) last(1) bytes}. One message is complete before the next begins. An instance joins the
- * parts that arrive on one connection, and is not thread-safe.
+ * Splits a large message into parts, so that heartbeats can be sent between them, and reassembles the parts. A part is
+ * the payload of a frame on the channel {@link #CHANNEL}: {@code channel(1) last(1) bytes}. One message is complete
+ * before the next begins. An instance reassembles the parts of one connection, and is not thread-safe.
  */
 public final class Parts {
     /** The name of the channel. A node sends parts only to a peer that has it. */

@@ -39,7 +39,7 @@ class EligibilityWatchTest {
 
     /** Runs the follower now, and whenever the answer changes. */
     private void follow(Runnable follower) {
-        watch.addFollower(follower);
+        watch.addListener(follower);
         follower.run();
     }
 
@@ -137,7 +137,7 @@ class EligibilityWatchTest {
         follow(other);
         assertThat(threads).isEmpty();
         assertThat(second).containsExactly(Objection.NONE);
-        watch.removeFollower(recorder);
+        watch.removeListener(recorder);
         timers.advance(S);
         answer(() -> COLD);
         assertThat(answers).hasSize(2);
@@ -148,7 +148,7 @@ class EligibilityWatchTest {
     void checkStopsWithLastFollower() {
         follow(recorder);
         answer(() -> Objection.NONE);
-        watch.removeFollower(recorder);
+        watch.removeListener(recorder);
         timers.advance(10 * S);
         assertThat(threads).isEmpty();
     }
@@ -157,7 +157,7 @@ class EligibilityWatchTest {
     @Test
     void nextFollowerWaitsForHangingCall() {
         follow(recorder);
-        watch.removeFollower(recorder);
+        watch.removeListener(recorder);
         answers.clear();
         follow(recorder);
         assertThat(threads).hasSize(1);

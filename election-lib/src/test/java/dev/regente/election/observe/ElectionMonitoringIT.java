@@ -164,7 +164,8 @@ class ElectionMonitoringIT {
             assertThat((long) server.getAttribute(name, "RemainingMillis"))
                     .isBetween(SingleNode.LEASE.toMillis() / 2, SingleNode.LEASE.toMillis());
             assertThat((String[]) server.getAttribute(name, "Advice"))
-                    .containsExactly("the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
+                    .containsExactly(
+                            "the cluster has only 1 voter, so it stops when that node fails: list at least 3 for production");
             assertThat(server.invoke(name, "handOff", new Object[] {0}, new String[] {"int"}))
                     .asString()
                     .startsWith("not done: ");

@@ -32,8 +32,9 @@ class CallbackThreadTest {
         callbacks.add("listener", () -> {});
         callbacks.stop();
         begun.await();
-        assertThat(callbacks.describe()).matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
-        assertThat(callbacks.whereStuck().getStackTrace())
+        assertThat(callbacks.describe())
+                .matches("onRevoked has not returned for \\d+ ms; 1 more callbacks are queued behind it");
+        assertThat(callbacks.stuckStackTrace().getStackTrace())
                 .anyMatch(frame -> frame.getClassName().startsWith(CallbackThreadTest.class.getName()));
         free.countDown();
         callbacks.awaitQueued();

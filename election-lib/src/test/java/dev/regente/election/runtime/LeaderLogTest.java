@@ -26,7 +26,7 @@ class LeaderLogTest {
 
     private final Map<NodeId, String> links = new TreeMap<>(Map.of(N2, "connected", N3, "connected"));
     private final List<String> lines = new ArrayList<>();
-    private String whyMute;
+    private String nonVotingReason;
     private Optional<String> clockProblem = Optional.empty();
     private Optional<String> storeProblem = Optional.empty();
     private Optional<String> slowness = Optional.empty();
@@ -44,8 +44,8 @@ class LeaderLogTest {
                 }
 
                 @Override
-                public String whyMute() {
-                    return whyMute;
+                public String nonVotingReason() {
+                    return nonVotingReason;
                 }
 
                 @Override
@@ -85,7 +85,7 @@ class LeaderLogTest {
             now += SECOND;
             log.checkProblems(now);
         }
-        log.write();
+        log.flush();
     }
 
     private void advanceMinutes(int minutes) {
@@ -216,7 +216,7 @@ class LeaderLogTest {
     @Test
     void missingPeerIsReportedAfterMinuteAndThenDaily() {
         publish("", new LeaderChanged(N2, 1, false, "heard"));
-        log.write();
+        log.flush();
         lines.clear();
         links.put(N3, "connection refused");
         advanceSeconds(60);
@@ -235,15 +235,15 @@ class LeaderLogTest {
     @Test
     void nodeWithoutVoteIsReportedWithRemedy() {
         publish("", new LeaderChanged(N2, 1, false, "heard"));
-        log.write();
+        log.flush();
         lines.clear();
-        whyMute = "another disk was node 1 before: run node replace";
+        nonVotingReason = "another disk was node 1 before: run node replace";
         advanceSeconds(11);
-        assertLogged("WARN Node 1 cannot vote, so the cluster tolerates one failure fewer: " + whyMute + ".");
+        assertLogged("WARN Node 1 cannot vote, so the cluster tolerates one failure fewer: " + nonVotingReason + ".");
         publish("", new LeaderChanged(null, 0, false, "silent"));
         advanceSeconds(10);
         assertLogged("WARN Node 1 has had no leader for 10 s: no node has been elected yet.");
-        whyMute = null;
+        nonVotingReason = null;
         publish("", new LeaderChanged(N2, 2, false, "heard"));
         advanceSeconds(100);
         assertLogged("INFO Node 1 follows node 2 (term 2).");

@@ -332,7 +332,8 @@ class NodeLoopIT {
         stranger.cluster = "others";
         try (ToyNode n1 = node(1).start();
                 stranger) {
-            assertRefused(stranger.start(), n1, "the other side belongs to the cluster 'others', but n1 belongs to 'toys'");
+            assertRefused(
+                    stranger.start(), n1, "the other side belongs to the cluster 'others', but n1 belongs to 'toys'");
         }
     }
 
@@ -366,7 +367,10 @@ class NodeLoopIT {
                 lost) {
             lost.start();
             await(
-                    () -> lost.node.links().getOrDefault(NodeId.of(1), "").contains("tried to connect to n1, but reached n2"),
+                    () -> lost.node
+                            .links()
+                            .getOrDefault(NodeId.of(1), "")
+                            .contains("tried to connect to n1, but reached n2"),
                     () -> "n3 says " + lost.node.links());
             lost.awaitEvent("up n2");
             assertThat(n2.stopReason.get()).isNull();

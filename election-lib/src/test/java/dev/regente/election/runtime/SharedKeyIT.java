@@ -247,6 +247,7 @@ class SharedKeyIT {
         far.addresses.put(NodeId.of(3), new Address("192.0.2.1", 7101));
         assertThatThrownBy(far::start)
                 .isInstanceOf(MeshException.class)
-                .hasMessageContaining("a shared key authenticates the traffic, but does not encrypt it: use certificates");
+                .hasMessageContaining(
+                        "a shared key authenticates the traffic, but does not encrypt it: use certificates");
     }
 }

@@ -25,7 +25,7 @@ class PeerAddressTest {
     @Test
     void addressThatWorkedOutlastsAnOldAnswerOfTheCacheAndAnOutage() throws Exception {
         address.finish(next(), List.of(machine(2).getAddress()));
-        address.worked(machine(2));
+        address.recordSuccess(machine(2));
         address.finish(next(), List.of(machine(1).getAddress()));
         assertThat(address.targets()).containsExactly(machine(1));
         assertThat(address.finish(next(), List.of())).isTrue();
