@@ -34,7 +34,7 @@ class RefusalTextsTest {
             for (Path file :
                     files.filter(path -> path.toString().endsWith(".java")).toList()) {
                 boolean decisions = file.endsWith("Decision.java");
-                boolean answers = file.getParent().endsWith("http") || decisions;
+                boolean answers = file.startsWith(sources.resolve("dev/regente/sales/http")) || decisions;
                 String text = answers ? Files.readString(file) : "";
                 for (Pattern word : decisions ? REASONS : REASONS.subList(0, 2)) {
                     word.matcher(text).results().forEach(match -> found.add(match.group(1)));
