@@ -2,7 +2,6 @@ package dev.regente.election.kernel;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,7 +16,7 @@ final class ExplanationSentences {
     private static final String REPLACE = "'regente node replace'";
 
     /** The details of an election without a leader that are not an error message of its lease store. */
-    private static final Set<String> ELECTION_DETAILS = Set.of(
+    private static final List<String> ELECTION_DETAILS = List.of(
             "lastTerm",
             "holder",
             "mayNotLead",
