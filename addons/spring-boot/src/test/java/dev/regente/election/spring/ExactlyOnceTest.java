@@ -10,7 +10,6 @@ import dev.regente.election.schedule.SlotStore.Slot;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyMethod;
 import dev.regente.election.testing.FakeElection;
-import dev.regente.support.Await;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -208,7 +207,10 @@ class ExactlyOnceTest {
         try (CapturedLog log = new CapturedLog();
                 var context = TestContext.start(election, TwoJobs.class)) {
             for (LeaderOnlyMethod method : context.getBean(LeaderOnlyJobs.class).jobs()) {
-                Await.await(() -> method.job().runDue(election) > 0);
+                // the first poll creates the job, whose first run is due within a millisecond
+                while (method.job().runDue(election) == 0) {
+                    Thread.onSpinWait();
+                }
             }
             assertThat(log.text()).doesNotContain("is a new job");
         }
@@ -308,8 +310,8 @@ class ExactlyOnceTest {
 
     @ParameterizedTest
     @CsvSource({
-        "Unscheduled, without slots",
-        "WithDelay, without slots",
+        "Unscheduled, does not run only at fixed times",
+        "WithDelay, does not run only at fixed times",
         "Asynchronous, @Async",
         "ReadOnly, read-only",
         "RequiresNew, propagation",
