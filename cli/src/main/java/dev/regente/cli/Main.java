@@ -1,5 +1,6 @@
 package dev.regente.cli;
 
+import dev.regente.election.text.TerminalText;
 import dev.regente.kit.ProcessCluster;
 import dev.regente.sim.cli.SimCommand;
 import java.io.PrintStream;
@@ -305,11 +306,11 @@ public final class Main {
 
     private static String oneLine(String message) {
         // removes the Java exceptions that the command-line parser quotes, which users do not need
-        return String.valueOf(message)
+        String line = String.valueOf(message)
                 .replaceAll("\\s*\\(java\\.[\\w.]*(Exception|Error):? [^)]*\\)", "")
                 .strip()
-                .replaceAll("[:;,]?\\s*\\R\\s*", "; ")
-                .replaceAll("[\\p{Cc}\\u202a-\\u202e\\u2066-\\u2069]", ""); // no control characters from the input
+                .replaceAll("[:;,]?\\s*\\R\\s*", "; ");
+        return TerminalText.replaceUnsafe(line, ""); // the message may quote the user's input
     }
 
     static String usage() {

@@ -23,6 +23,7 @@ import dev.regente.election.protocol.ElectionAsk;
 import dev.regente.election.runtime.NodeLoop;
 import dev.regente.election.tcp.AdminRequest;
 import dev.regente.election.tcp.Mesh;
+import dev.regente.election.text.TerminalText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -123,7 +124,7 @@ public final class MemberService {
     /** Logs a change request with its sender when it first arrives, and again with its result. */
     private void log(Change change, AdminRequest.Asker asker, MemberAnswer answer) {
         String outcome = answer instanceof Wait ? "" : ": " + MemberCodec.encode(answer);
-        String line = (asker + " asks to " + MemberCodec.encode(change) + outcome).replaceAll("\\p{Cntrl}", " ");
+        String line = TerminalText.replaceUnsafe(asker + " asks to " + MemberCodec.encode(change) + outcome, " ");
         if (!line.equals(lastLogged)) {
             lastLogged = line;
             LOG.info("{}: {}", self, line);

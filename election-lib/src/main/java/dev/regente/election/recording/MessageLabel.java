@@ -1,5 +1,6 @@
 package dev.regente.election.recording;
 
+import dev.regente.election.text.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -36,7 +37,8 @@ public record MessageLabel(String type, String content) {
         if (!ofLibrary && shown.size() == 1 && content.matches("(?s)\\w+=.*")) {
             content = content.substring(content.indexOf('=') + 1);
         }
-        content = content.replaceAll("\\bn([0-9]+)\\b", "$1").replace(", ", ",").replaceAll("\\p{Cntrl}", " ");
+        content = content.replaceAll("\\bn([0-9]+)\\b", "$1").replace(", ", ",");
+        content = TerminalText.replaceUnsafe(content, " ");
         return new MessageLabel(
                 type, content.length() > MAX_CONTENT ? content.substring(0, MAX_CONTENT) + "…" : content);
     }

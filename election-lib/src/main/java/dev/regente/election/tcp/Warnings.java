@@ -2,6 +2,7 @@ package dev.regente.election.tcp;
 
 import dev.regente.election.kernel.NodeId;
 import dev.regente.election.loop.Log;
+import dev.regente.election.text.TerminalText;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -42,6 +43,6 @@ final class Warnings {
 
     /** Replaces control characters, so that a peer's text stays on one line. */
     static String printable(String text) {
-        return text.replaceAll("\\p{Cntrl}", "?");
+        return TerminalText.replaceUnsafe(text, "?");
     }
 }

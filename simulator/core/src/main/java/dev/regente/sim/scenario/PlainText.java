@@ -1,28 +1,24 @@
 package dev.regente.sim.scenario;
 
+import dev.regente.election.text.TerminalText;
 import java.text.Normalizer;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Sanitizes user input for use in terminals and in file names. */
 public final class PlainText {
-    /** Control characters, line separators, characters that change the text direction, and unpaired surrogates. */
-    private static final Pattern UNPRINTABLE =
-            Pattern.compile("[\\p{Cc}\\u2028\\u2029\\u202a-\\u202e\\u2066-\\u2069]|[\\ud800-\\udfff]");
-
-    private static final Pattern UNPRINTABLE_IN_LINES =
-            Pattern.compile("[[\\p{Cc}\\u2028\\u2029\\u202a-\\u202e\\u2066-\\u2069]&&[^\\n\\t]]");
+    private static final Pattern UNPAIRED_SURROGATE = Pattern.compile("[\\ud800-\\udfff]");
 
     private PlainText() {}
 
     /** Returns whether a text can be printed on one line unchanged. */
     public static boolean isPrintable(String text) {
-        return !UNPRINTABLE.matcher(text).find();
+        return TerminalText.isSafe(text) && !UNPAIRED_SURROGATE.matcher(text).find();
     }
 
     /** Returns the text with its line breaks, but without characters that control a terminal. */
     public static String lines(String text) {
-        return UNPRINTABLE_IN_LINES.matcher(text).replaceAll("");
+        return TerminalText.removeUnsafeKeepingLines(text);
     }
 
     /** Returns the text as a file name, of ASCII letters and digits with hyphens: {@code eleicao} for "Eleição". */

@@ -6,6 +6,7 @@ import dev.regente.election.kernel.Notice;
 import dev.regente.election.protocol.ElectionNotice;
 import dev.regente.election.recording.MessageLabel;
 import dev.regente.election.runtime.KernelSetup;
+import dev.regente.election.text.TerminalText;
 import dev.regente.labs.text.LocalizedTexts;
 import dev.regente.sim.algorithm.paper.CountedMessage;
 import dev.regente.sim.algorithm.paper.Sale;
@@ -99,7 +100,7 @@ public final class NodeEventPrinter implements KernelSetup.Listener {
     private void enqueue(String text, boolean last) {
         if (last || lines.size() < MAX_LINES) {
             // the text may come from another machine
-            String printable = text.replaceAll("\\p{Cc}", " ");
+            String printable = TerminalText.replaceUnsafe(text, " ");
             lines.add(new Line(TIME.format(LocalTime.now(ZoneId.systemDefault())) + "  " + printable, last));
         }
     }
