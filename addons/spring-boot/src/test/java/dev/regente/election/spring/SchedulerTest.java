@@ -1,7 +1,6 @@
 package dev.regente.election.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.regente.election.schedule.SlotStore;
 import dev.regente.election.spring.internal.jobs.LeaderOnlyJobs;
@@ -17,8 +16,11 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.TaskScheduler;
@@ -243,11 +245,31 @@ class SchedulerTest {
         static final class FinalSubclass extends ScheduledAnnotationBeanPostProcessor {}
     }
 
-    @Test
-    void processorWhoseCallsCannotBeRecognisedFailsTheStart() {
-        assertThatThrownBy(() -> TestContext.start(FakeElection.leading(), FinalProcessor.class))
-                .rootCause()
-                .hasMessageContaining("FinalProcessor$FinalSubclass")
-                .hasMessageContaining("not final");
+    /** A factory post-processor depends on the processor, so Spring creates it before any bean post-processor can see it. */
+    static class EarlyProcessor {
+        @Bean
+        static ScheduledAnnotationBeanPostProcessor processor() {
+            return new ScheduledAnnotationBeanPostProcessor();
+        }
+
+        @Bean
+        static BeanFactoryPostProcessor early(ScheduledAnnotationBeanPostProcessor processor) {
+            return beans -> {};
+        }
+
+        @Bean
+        Jobs jobs() {
+            return new Jobs();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(classes = {FinalProcessor.class, EarlyProcessor.class})
+    void jobsRunInTheirSlotsWithProcessorThatCannotBeSubclassed(Class<?> application) throws Exception {
+        try (var context =
+                TestContext.start(FakeElection.leading(), application, "regente.slots", directory.toString())) {
+            assertThat(List.of(next(), next())).containsOnly("each true");
+            assertThat(context.isActive()).isTrue();
+        }
     }
 }

@@ -102,7 +102,6 @@ public final class LeaderOnlyPostProcessor extends AbstractAdvisingBeanPostProce
                     .map(each -> new LeaderOnlyMethod(proxy, called, name, each.getKey(), each.getValue()))
                     .toList();
             if (!withSchedule.isEmpty()) {
-                SchedulerCalls.requireWrappedProcessors(beans);
                 scheduled.put(called, proxy);
             }
             jobs.getObject().add(withSchedule);

@@ -1,11 +1,11 @@
 package dev.regente.election.spring.internal.jobs;
 
 import dev.regente.election.spring.LeaderOnly;
-import dev.regente.election.spring.internal.config.SettingException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -15,8 +15,11 @@ import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
 import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.NativeDetector;
 import org.springframework.core.PriorityOrdered;
@@ -33,11 +36,14 @@ import org.springframework.util.ReflectionUtils.MethodFilter;
  * {@code @Scheduled}, and substitutes the marking proxy wherever that processor is given such a bean. This uses only
  * public methods that all supported versions of Spring have, and works with any {@code TaskScheduler}.
  */
-public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered {
+public final class SchedulerCalls implements BeanPostProcessor, BeanFactoryAware, PriorityOrdered {
     private static final ThreadLocal<MethodInvocation> CURRENT_CALL = new ThreadLocal<>();
 
     /** The marking proxies, by bean. Spring finds a bean's tasks only under the object that it has scheduled. */
     private final Map<Object, Object> markingProxies = Collections.synchronizedMap(new IdentityHashMap<>());
+
+    /** The bean factory's own list of post-processors. */
+    private List<BeanPostProcessor> processors = List.of();
 
     /** Identifies a processor that has been wrapped. */
     public interface WrappedProcessor {}
@@ -50,19 +56,9 @@ public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered 
                 && method.getDeclaringClass().isAssignableFrom(AopProxyUtils.ultimateTargetClass(call.getThis()));
     }
 
-    /** Fails startup if a processor has not been wrapped, because its calls would run jobs outside their slots. */
-    static void requireWrappedProcessors(BeanFactory beans) {
-        if (!(beans instanceof AbstractBeanFactory factory)) {
-            return;
-        }
-        for (BeanPostProcessor processor : factory.getBeanPostProcessors()) {
-            if (processor instanceof ScheduledAnnotationBeanPostProcessor && !(processor instanceof WrappedProcessor)) {
-                throw new SettingException(
-                        "scheduled @LeaderOnly methods need a proxy around "
-                                + processor.getClass().getName() + ", but none could be created",
-                        "make sure that this class is not final, and that no BeanFactoryPostProcessor depends on it");
-            }
-        }
+    @Override
+    public void setBeanFactory(BeanFactory beans) {
+        processors = beans instanceof AbstractBeanFactory factory ? factory.getBeanPostProcessors() : List.of();
     }
 
     /** Spring creates priority-ordered post-processors first, so this one sees the processor of {@code @Scheduled}. */
@@ -74,10 +70,30 @@ public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered 
     /** Wraps the processor before its initialization. Afterwards Spring 6.0 would send each event to both objects. */
     @Override
     public Object postProcessBeforeInitialization(Object bean, String name) {
+        wrapRemainingProcessors(bean);
         boolean canWrap = bean instanceof ScheduledAnnotationBeanPostProcessor
                 && !Modifier.isFinal(bean.getClass().getModifiers())
                 && !NativeDetector.inNativeImage();
         return canWrap ? createProxy(bean, this::substituteBean, WrappedProcessor.class) : bean;
+    }
+
+    /**
+     * Wraps a processor that could not be wrapped as a bean, because its class is final or it was created before this one. It is
+     * replaced in the factory's list, before the first bean with a job reaches it.
+     */
+    private void wrapRemainingProcessors(Object nextBean) {
+        for (int i = 0; i < processors.size(); i++) {
+            if (processors.get(i) instanceof ScheduledAnnotationBeanPostProcessor processor
+                    && !(processor instanceof WrappedProcessor)
+                    && hasScheduledLeaderOnlyMethod(nextBean)) {
+                ProxyFactory factory = new ProxyFactory(
+                        DestructionAwareBeanPostProcessor.class, MergedBeanDefinitionPostProcessor.class);
+                factory.setTarget(processor);
+                factory.addAdvice((MethodInterceptor) this::substituteBean);
+                processors.set(
+                        i, (BeanPostProcessor) factory.getProxy(getClass().getClassLoader()));
+            }
+        }
     }
 
     private @Nullable Object substituteBean(MethodInvocation call) throws Throwable {
@@ -85,7 +101,7 @@ public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered 
         switch (call.getMethod().getName()) {
             case "postProcessAfterInitialization" -> {
                 Object bean = arguments[0];
-                if (hasScheduledLeaderOnlyMethod(bean)) {
+                if (AopUtils.isAopProxy(bean) && hasScheduledLeaderOnlyMethod(bean)) {
                     Object marking =
                             markingProxies.computeIfAbsent(bean, any -> createProxy(bean, SchedulerCalls::mark));
                     arguments[0] = marking;
@@ -105,7 +121,7 @@ public final class SchedulerCalls implements BeanPostProcessor, PriorityOrdered 
     }
 
     private static boolean hasScheduledLeaderOnlyMethod(Object bean) {
-        if (!AopUtils.isAopProxy(bean) || bean instanceof AopInfrastructureBean) {
+        if (bean instanceof AopInfrastructureBean) {
             return false;
         }
         MethodFilter isJob = method -> AnnotatedElementUtils.hasAnnotation(method, LeaderOnly.class)
