@@ -142,7 +142,7 @@ class ArchitectureTest {
         for (JavaClass type : main) {
             // add-ons measure times of their own, and the library's clock is not public
             if (type.getPackageName().startsWith("dev.regente.election")
-                    && !type.getPackageName().matches(".*\\.(spring|kubernetes)")) {
+                    && !type.getPackageName().matches(".*\\.(spring|kubernetes)(\\..*)?")) {
                 type.getAccessesFromSelf().stream()
                         .filter(access -> qualifiedName(access).equals("java.lang.System.nanoTime"))
                         .forEach(access -> readers.add(access.getOriginOwner().getName()));
@@ -208,7 +208,15 @@ class ArchitectureTest {
     @ParameterizedTest
     @ValueSource(strings = {"dev.regente.(**)", "dev.regente.sim.(*)..", "dev.regente.sales.(*).."})
     void packagesHaveNoCycles(String slices) {
-        slices().matching(slices).should().beFreeOfCycles().check(main);
+        // The starter's API shares a released package with its auto-configuration; PackageDependenciesTest checks that
+        // package.
+        slices().matching(slices)
+                .should()
+                .beFreeOfCycles()
+                .ignoreDependency(
+                        resideInAPackage("dev.regente.election.spring.internal.."),
+                        resideInAPackage("dev.regente.election.spring"))
+                .check(main);
     }
 
     @Test
