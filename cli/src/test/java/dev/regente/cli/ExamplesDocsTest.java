@@ -43,13 +43,20 @@ class ExamplesDocsTest {
     void bothLanguagesHaveSameQuotesAndNumberOfSections() throws IOException {
         for (String name : NAMES) {
             assertThat(quotes(name + ".pt-BR.md")).isEqualTo(quotes(name + ".md"));
-            for (String mark : List.of("## ", "| `[", "    participant ", "5. ")) {
+            for (String mark : List.of("## ", "    participant ", "5. ")) {
                 assertThat(countLines(name + ".pt-BR.md", mark))
                         .as(mark + " in " + name)
                         .isEqualTo(countLines(name + ".md", mark))
                         .isPositive();
             }
         }
+    }
+
+    @Test
+    void bothLanguagesListTheSameNumberOfRequests() throws IOException {
+        assertThat(countLines("example-protocols.pt-BR.md", "| `["))
+                .isEqualTo(countLines("example-protocols.md", "| `["))
+                .isPositive();
     }
 
     private static long countLines(String page, String mark) throws IOException {

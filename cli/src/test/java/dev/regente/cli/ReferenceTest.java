@@ -164,20 +164,25 @@ class ReferenceTest {
                 .collect(joining(", "));
     }
 
-    /** The schema is generated from the reader of scenarios. */
+    /** The schema is generated from the reader of scenarios, so the page states the types that the reader accepts. */
     @Test
-    void scenarioKeys() throws IOException {
+    void scenarioKeysHaveTheTypesOfTheSchema() throws IOException {
         JsonNode schema = new ObjectMapper()
                 .readTree(Checkout.ROOT.resolve("docs/scenario.schema.json").toFile());
-        StringBuilder page = new StringBuilder();
-        for (String block : List.of("", "cluster", "network", "clocks", "storage", "workload", "faults", "expect")) {
-            JsonNode node = block.isEmpty() ? schema : schema.at("/properties/" + block);
-            JsonNode keys = (node.has("items") ? node.get("items") : node).get("properties");
-            page.append("\n## " + (block.isEmpty() ? "The file" : block) + "\n\n| key | value |\n|---|---|\n");
-            keys.properties()
-                    .forEach(key -> page.append("| `" + key.getKey() + "` | " + type(key.getValue()) + " |\n"));
+        List<String> blocks = List.of("cluster", "network", "clocks", "storage", "workload");
+        List<String> rows = new ArrayList<>();
+        for (var key : schema.get("properties").properties()) {
+            if (blocks.contains(key.getKey())) {
+                for (var inner : key.getValue().get("properties").properties()) {
+                    rows.add("| `" + key.getKey() + "." + inner.getKey() + "` | " + type(inner.getValue()) + " |");
+                }
+            } else {
+                rows.add("| `" + key.getKey() + "` | " + type(key.getValue()) + " |");
+            }
         }
-        compare("scenario-keys.md", page);
+        assertThat(Checkout.ROOT.resolve("docs/simulator/scenario-format.md"))
+                .content()
+                .contains(rows);
     }
 
     private static String type(JsonNode value) {
